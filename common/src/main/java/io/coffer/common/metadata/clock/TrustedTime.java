@@ -20,6 +20,9 @@ public final class TrustedTime {
     /** Long enough for somebody to notice a wrong clock, with which no client can sign. All replicas must agree on this. */
     public static final Duration TRIAL = Duration.ofDays(7);
 
+    /** A single jump of more than this raises an alarm. A store may be switched off for a long weekend. All replicas must agree on this. */
+    public static final Duration LARGE_JUMP = Duration.ofDays(4);
+
     /** A group's time counts as ahead of the clocks beyond this difference. The hosts of a cluster differ by less. All replicas must agree on this. */
     public static final Duration MAX_SKEW = Duration.ofMinutes(1);
 
@@ -32,12 +35,21 @@ public final class TrustedTime {
 
     /** The trusted time at a time of day. That costs a query, and a command if the system group's last one does not confirm the time. */
     public static <X extends Exception> long at(SystemGroupCalls<X> system, long nowMillis) throws X {
+        if (nowMillis <= limit(system)) {
+            return nowMillis;
+        }
         try {
-            if (nowMillis <= limit(system.query(WindowQuery.ListWindows.CLOCKS))) {
-                return nowMillis;
-            }
             advanceLockClock(system);
-            return Math.min(nowMillis, limit(system.query(WindowQuery.ListWindows.CLOCKS)));
+        } catch (RefusedException e) {
+            throw system.failure(e);
+        }
+        return Math.min(nowMillis, limit(system));
+    }
+
+    /** Reads {@link #limit(WindowsReply)}, and writes nothing. */
+    public static <X extends Exception> long limit(SystemGroupCalls<X> system) throws X {
+        try {
+            return limit(system.query(WindowQuery.ListWindows.CLOCKS));
         } catch (RefusedException e) {
             throw system.failure(e);
         }

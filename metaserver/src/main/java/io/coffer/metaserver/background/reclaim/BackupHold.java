@@ -11,7 +11,9 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.common.metadata.cluster.BackupMarks;
+import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.KeptReply;
 import io.coffer.common.metadata.reclaim.QueueReply;
@@ -28,10 +30,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +54,7 @@ public final class BackupHold implements Measured {
     private final Calls calls;
     private final NamedValue<BackupMarks, MetadataUnavailableException> marks;
     private final NamedValue<DiskBackupState, MetadataUnavailableException> onDisks;
+    private final NamedValue<BackupNotes, MetadataUnavailableException> notes;
     private final BackupRetention retention;
     private final Map<GroupId, Tally> tallies = new ConcurrentHashMap<>();
     private final LongAdder givenUpBytes = metrics.counter(
@@ -72,6 +77,9 @@ public final class BackupHold implements Measured {
     private final Map<Search, Position> positions = new HashMap<>();
 
     private record Search(GroupId group, Loss loss) {}
+
+    /** The marks of one kind of backup, and the time of day of its newest one. */
+    private record Dated(BackupMarks marks, long takenMillis) {}
 
     /** The extents that a shortage costs. */
     enum Loss {
@@ -111,6 +119,12 @@ public final class BackupHold implements Measured {
                 DiskBackupState.NONE,
                 DiskBackupState::decode,
                 DiskBackupState::encode);
+        this.notes = new NamedValue<>(
+                calls.systemGroup(),
+                ValueNames.BACKUP_NOTES,
+                new BackupNotes(new UUID(0, 0), 0),
+                BackupNotes::decode,
+                BackupNotes::encode);
         this.retention = retention;
         metrics.gauge(
                 "coffer.backup.kept.bytes",
@@ -127,21 +141,35 @@ public final class BackupHold implements Measured {
     }
 
     /** The marks of the outside backups, and those of the backup on the data disks. */
-    private List<BackupMarks> allMarks() throws MetadataUnavailableException {
-        return List.of(
-                marks.read().value(), new BackupMarks(onDisks.read().value().marks(), Map.of()));
+    private List<Dated> allMarks() throws MetadataUnavailableException {
+        DiskBackupState disks = onDisks.read().value();
+        return List.of(outside(), new Dated(new BackupMarks(disks.marks(), Map.of()), disks.takenMillis()));
     }
 
-    private OptionalLong earliest(List<BackupMarks> all, GroupId group, long nowMillis) {
-        return all.stream()
-                .flatMapToLong(one ->
-                        one.earliest(group, nowMillis - retention.keepDeleted().toMillis()).stream())
-                .min();
+    private Dated outside() throws MetadataUnavailableException {
+        BackupMarks known = marks.read().value();
+        return new Dated(
+                known, known.finished().isEmpty() ? 0 : notes.read().value().lastMillis());
+    }
+
+    /** The queue's time jumps with a clock that is ahead, and stays there. So a backup is too old only if the {@link TrustedTime} agrees. */
+    private OptionalLong earliest(List<Dated> all, GroupId group, long nowMillis) throws MetadataUnavailableException {
+        long keptMillis = retention.keepDeleted().toMillis();
+        LongStream.Builder valid = LongStream.builder();
+        for (Dated one : all) {
+            long after = nowMillis - keptMillis;
+            if (one.takenMillis() != 0 && one.marks().earliest(group, 0).orElse(Long.MAX_VALUE) <= after) {
+                long trusted = TrustedTime.limit(calls.systemGroup()) - keptMillis;
+                after = one.takenMillis() > trusted ? Math.min(after, trusted) : after;
+            }
+            one.marks().earliest(group, after).ifPresent(valid);
+        }
+        return valid.build().min();
     }
 
     /** The latest due time of the extents that a shortage may cost. The backup on the data disks releases later ones by itself, unless it stalls. */
     long expendableUntil(GroupId group, long mark, long nowMillis) throws MetadataUnavailableException {
-        return earliest(List.of(marks.read().value()), group, nowMillis).equals(OptionalLong.of(mark))
+        return earliest(List.of(outside()), group, nowMillis).equals(OptionalLong.of(mark))
                 ? nowMillis
                 : nowMillis - DiskBackupState.STALLED_AFTER.toMillis();
     }
@@ -271,7 +299,7 @@ public final class BackupHold implements Measured {
     /** A group that does not answer cannot end the shortage, so it is not waited for. */
     private List<KeptReply> replacedInAllGroups(ClusterMap map, Set<VolumeId> volumes, long nowMillis)
             throws MetadataUnavailableException, InterruptedException {
-        List<BackupMarks> known = allMarks();
+        List<Dated> known = allMarks();
         List<KeptReply> replies = new ArrayList<>();
         for (GroupId group : map.bucketGroups()) {
             OptionalLong mark = earliest(known, group, nowMillis);

@@ -91,7 +91,7 @@ public final class Reclaimer implements Step, Measured {
         long waited = 0;
         for (GroupId group : groups.ledBucketGroups()) {
             long due = calls.ask(group, new ReclaimQuery.GetReclaimBacklog()).firstExtentMillis();
-            if (due < clock.millis()) {
+            if (due < clock.millis() && due < hold.mark(group, clock.millis()).orElse(Long.MAX_VALUE)) {
                 waited = Math.max(waited, clock.millis() - hold.latestEnd(group, due));
             }
         }

@@ -2,8 +2,6 @@ package io.coffer.metaserver.background.reclaim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.backup.BackupException;
-import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionPolicy;
@@ -11,13 +9,10 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskClass;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.job.Step;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Partition;
@@ -43,106 +38,17 @@ import io.coffer.common.metadata.tier.ClassChange;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.time.ManualTime;
-import io.coffer.metaserver.background.MemoryCluster;
-import io.coffer.metaserver.background.step.Calls;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.Interceptor;
-import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.Set;
-import java.util.UUID;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Objects are deleted through the real rules, and backups begin and end through their real jobs. */
-final class BackupHoldTest {
-    private static final NodeId NODE = new NodeId(new UUID(1, 1));
-    private static final DiskId FIRST = new DiskId(new UUID(2, 1));
-    private static final DiskId SECOND = new DiskId(new UUID(2, 2));
-    private static final GroupId ONE = new GroupId(1);
-
-    private static final GroupId TWO = new GroupId(2);
-
-    private static final Volume VOLUME = volume(1, FIRST);
-    private static final Duration GRACE = io.coffer.metaserver.state.StateLimits.RETIRE_GRACE;
-    private static final int LENGTH = 100;
-
-    private final ManualTime time = new ManualTime(1_800_000_000_000L);
-
-    @AutoClose
-    private final MemoryCluster cluster = new MemoryCluster(time, 2);
-
-    private final MemoryMetadata metadata = cluster.metadata;
-    private final Calls calls = cluster.calls();
-    private final BackupJobs backups = cluster.backups();
-    private final Random random = new Random(3);
-    private BackupHold hold = new BackupHold(calls, new BackupRetention());
-
-    private static Volume volume(long id, DiskId disk) {
-        return new Volume(
-                new VolumeId(id),
-                1,
-                "replica-1",
-                new ProtectionScheme.Replicated(1),
-                Volume.State.OPEN,
-                List.of(new Member(NODE, disk)));
-    }
-
-    @BeforeEach
-    void open() {
-        cluster.listGroups();
-        cluster.addDisk(NODE, FIRST);
-        cluster.addDisk(NODE, SECOND);
-        metadata.given().volume(VOLUME);
-        metadata.tell(ONE, TestGroup.openPartition("", ""));
-    }
-
-    /** Writes the only key, which replaces the extent before. */
-    private ExtentId put() {
-        ExtentId extent = ExtentId.create(metadata.birthMillis(time.millis()), random);
-        cluster.write(VOLUME, extent);
-        Payload content = new Payload.Extents(List.of(new ExtentSlice(extent, VOLUME.id(), ONE, LENGTH, 0, LENGTH)));
-        metadata.tell(ONE, TestGroup.put("k", LENGTH, content, WriteCondition.NONE, Versioning.UNVERSIONED));
-        return extent;
-    }
-
-    private void backUp() throws BackupException {
-        backups.finishKeeping(backups.beginKeeping());
-    }
-
-    private void release(Duration after) throws Exception {
-        time.advance(after.plusSeconds(1));
-        new PartReleaser(calls, cluster.groups).run();
-    }
-
-    private void reclaim() throws Exception {
-        Reclaimer reclaimer = new Reclaimer(
-                calls,
-                new Chunks(cluster, Runnable::run, Duration.ZERO),
-                cluster.groups,
-                time,
-                hold,
-                () -> List.of(VOLUME.policy()));
-        while (reclaimer.run() == Step.Progress.MORE) {}
-    }
-
-    private void pass(Duration duration) throws Exception {
-        release(duration);
-        release(Duration.ZERO);
-        reclaim();
-    }
-
-    private Set<ExtentId> stored() {
-        return cluster.chunks.get(FIRST).keySet();
-    }
-
+final class BackupHoldTest extends BackupHoldFixture {
     @Test
     void replacedBytesStayUntilANewerBackupIsComplete() throws Exception {
         ExtentId named = put();
