@@ -250,6 +250,27 @@ public final class BackupRepository {
         }
     }
 
+    /**
+     * Deletes the backups before a good one, once it was read back. Those with a later date go too unless they have later changes, because a
+     * wrong clock has dated them.
+     */
+    public void expireBefore(BackupSummary newest, int threads) throws IOException {
+        try (Lease lease = leaseOfOwner()) {
+            BackupListing listing = list();
+            Set<String> good = good(listing);
+            List<String> older = listing.backups().stream()
+                    .filter(other -> !other.id().equals(newest.id()))
+                    .filter(other -> !other.time().isAfter(newest.time())
+                            || !newest.point().isBehind(other.point()))
+                    .map(BackupSummary::id)
+                    .toList();
+            List<String> replaced = older.stream().filter(good::contains).toList();
+            if (replaced.isEmpty() || (good.contains(newest.id()) && canReplace(newest.id(), replaced, threads))) {
+                delete(older, lease);
+            }
+        }
+    }
+
     /** A rule keeps this one whenever it lets another one go. */
     private static String newest(BackupListing listing, Set<String> good, Instant now) {
         return listing.backups().stream()

@@ -15,4 +15,10 @@ public record ClusterPoint(String release, int clusterVersion, SortedMap<GroupId
     public ClusterPoint {
         appliedIndexes = Collections.unmodifiableSortedMap(new TreeMap<>(appliedIndexes));
     }
+
+    /** Whether the other has a change that this one lacks. */
+    public boolean isBehind(ClusterPoint other) {
+        return other.appliedIndexes.entrySet().stream()
+                .anyMatch(group -> appliedIndexes.getOrDefault(group.getKey(), -1L) < group.getValue());
+    }
 }

@@ -369,6 +369,34 @@ final class BackupRepositoryTest {
     }
 
     @Test
+    void aBackupThatIsDatedAheadGoesOnceAGoodOneHasAllItsChanges() throws Exception {
+        BackupRepository repository = open();
+        long now = time.millis();
+        time.setWallMillis(now + Duration.ofDays(365).toMillis());
+        BackupSummary ahead = backUp(repository, content);
+        time.setWallMillis(now);
+        BackupSummary stale = backUp(repository, Map.of("groups/0/CURRENT", new byte[0]));
+        repository.expireBefore(stale, 1);
+        assertThat(repository.list().backups()).extracting(BackupSummary::id).containsExactly(ahead.id(), stale.id());
+
+        List<String> before = target.list("pieces");
+        content.put("groups/3/000002.sst", random(500, 3));
+        BackupSummary bad = backUp(repository, content);
+        for (String piece : target.list("pieces")) {
+            if (!before.contains(piece) && Arrays.equals(sealed().get("pieces/" + piece), random(500, 3))) {
+                target.put("pieces/" + piece, random(600, 4));
+            }
+        }
+        repository.expireBefore(bad, 1);
+        assertThat(repository.list().backups()).hasSize(3);
+
+        BackupSummary next = backUp(repository, content);
+        repository.expireBefore(next, 1);
+        assertThat(repository.list().backups()).extracting(BackupSummary::id).containsExactly(next.id());
+        assertSame(restore(repository, next.id()), content);
+    }
+
+    @Test
     void deletedBackupsLeaveNothingThatNoOtherOneNeeds() throws Exception {
         BackupRepository repository = open();
         List<String> ids = new ArrayList<>();

@@ -8,7 +8,6 @@ import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.BackupWriter;
 import io.coffer.common.backup.DamagedException;
-import io.coffer.common.backup.ExpiryRule;
 import io.coffer.common.backup.SoleWriterTarget;
 import io.coffer.common.backup.disk.RecoveryKeys;
 import io.coffer.common.chunk.remote.RemoteBackupDisk;
@@ -37,7 +36,6 @@ public final class DiskCopy {
     private static final long HEAP_PER_THREAD = 12L * PIECE_BYTES;
 
     private static final Duration LONGEST_PACING = Duration.ofSeconds(5);
-    private static final ExpiryRule NEWEST = new ExpiryRule(1, 0);
 
     private final RemoteBackupDisk disk;
     private final RecoveryKeys keys;
@@ -173,7 +171,7 @@ public final class DiskCopy {
                 new ImageCopy(threads, LONGEST_PACING).add(round.images, writer, _ -> {});
                 made = source.finish(writer, round.images);
             }
-            expire(repository, made.id(), threads);
+            expire(repository, made, threads);
             written = round.moment;
             behindSinceMillis = 0;
             problem = "";
@@ -185,12 +183,12 @@ public final class DiskCopy {
     }
 
     /** An expiry reads the new pieces back before it deletes the older backup. */
-    private void expire(BackupRepository repository, String made, int threads) throws IOException {
+    private void expire(BackupRepository repository, BackupSummary made, int threads) throws IOException {
         if (keeping.tryLock()) {
             try {
                 BackupListing listing = readableBackups(repository);
-                var _ = repository.expire(NEWEST, threads);
-                if (repository.markedAsDamaged(listing).contains(made)) {
+                repository.expireBefore(made, threads);
+                if (repository.markedAsDamaged(listing).contains(made.id())) {
                     throw new DamagedException(disk + " has not returned the bytes that were written");
                 }
             } finally {

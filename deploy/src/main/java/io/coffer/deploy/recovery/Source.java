@@ -69,24 +69,24 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
      *
      * @param hasSplits whether renames may span two groups. A metaserver may have only the deletion of such a rename, so it then yields to a recent backup
      */
-    static List<Source> newestFirst(Collection<Source> all, boolean hasSplits) {
+    static List<Source> newestFirst(Collection<Source> all, boolean hasSplits, Instant now) {
         return all.stream()
                 .sorted(Comparator.comparing((Source source) -> source.isSurvivor
                                 && all.stream()
                                         .anyMatch(other ->
-                                                source.isBehind(other) || hasSplits && other.isRecentFor(source)))
+                                                source.isBehind(other) || hasSplits && other.isRecentFor(source, now)))
                         .thenComparing(AGE.reversed()))
                 .toList();
     }
 
-    private boolean isRecentFor(Source survivor) {
-        return !isSurvivor && time().plus(RECENT).isAfter(survivor.time());
+    /** A backup that a wrong clock has dated in the future may be of any age. */
+    private boolean isRecentFor(Source survivor, Instant now) {
+        return !isSurvivor && time().plus(RECENT).isAfter(survivor.time()) && time().isBefore(now.plus(RECENT));
     }
 
     private boolean isBehind(Source other) {
         return !other.isSurvivor
-                && other.positions().entrySet().stream()
-                        .anyMatch(group -> positions().getOrDefault(group.getKey(), -1L) < group.getValue());
+                && backup.summary().point().isBehind(other.backup.summary().point());
     }
 
     private Map<GroupId, Long> positions() {

@@ -11,6 +11,7 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.remote.RemoteBackupDisk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.time.WallClock;
 import io.coffer.deploy.backup.BackupPlace;
 import io.coffer.deploy.node.SurvivingDataservers;
 import java.io.Closeable;
@@ -111,7 +112,7 @@ public final class Sources implements Closeable {
     }
 
     List<Source> newestFirst(boolean hasSplits) {
-        return Source.newestFirst(found, hasSplits);
+        return Source.newestFirst(found, hasSplits, WallClock.SYSTEM.now());
     }
 
     @Override
