@@ -263,7 +263,7 @@ final class WrongClockTest {
         upgrade();
         put("first");
         long lockMicros = (group.nowMillis() - 2 * HOUR) * 1000;
-        assertThat(unwatchedRows()).containsExactly(0L, 7_200_000_000L, lockMicros);
+        assertThat(unwatchedRows()).containsExactly(0L, 7_200_000_000L, lockMicros, 7_200_000_000L, 0L);
     }
 
     @Test
@@ -279,7 +279,7 @@ final class WrongClockTest {
 
     private List<Long> unwatchedRows() {
         try (Snapshot rows = group.snapshot()) {
-            return Stream.of("unwatched", "unwatched_claim", "unwatched_claim_at")
+            return Stream.of("unwatched", "unwatched_claim", "unwatched_claim_at", "unwatched_seen", "unwatched_jump")
                     .map(name -> rows.get(Tables.NUMBERS, Keys.utf8(name)))
                     .toList();
         }

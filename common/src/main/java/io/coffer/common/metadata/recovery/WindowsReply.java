@@ -12,9 +12,15 @@ import java.util.List;
  * @param lockMillis the time of its lock clock at that command
  * @param next the start of the next page; 0 after the last
  * @param unwatchedMillis the time beyond the lock clock that the group believes to have passed
+ * @param hasJumped whether a large jump of the clock is on trial
  */
 public record WindowsReply(
-        List<BucketWindow> windows, long clockMillis, long lockMillis, long next, long unwatchedMillis)
+        List<BucketWindow> windows,
+        long clockMillis,
+        long lockMillis,
+        long next,
+        long unwatchedMillis,
+        boolean hasJumped)
         implements Reply {
     public record BucketWindow(Bucket bucket, WindowState state) {}
 

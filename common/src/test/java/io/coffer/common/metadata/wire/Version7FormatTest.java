@@ -169,7 +169,7 @@ final class Version7FormatTest {
         Bucket bucket = TestValues.bucket(BUCKET, "b", OWNER, "r", 1, Bucket.State.ACTIVE, "", List.of(), SETTINGS);
         WindowState shrinking = WindowState.NONE.withShortening(new WindowState.Shortening(1, 2));
         List<Reply> replies = List.of(
-                new WindowsReply(List.of(new WindowsReply.BucketWindow(bucket, shrinking)), 1, 2, 3, 0),
+                new WindowsReply(List.of(new WindowsReply.BucketWindow(bucket, shrinking)), 1, 2, 3, 0, false),
                 new HistoryReply(1, 2, 3, 4, 5, 6, 7, false),
                 new DifferencesPage(
                         List.of(

@@ -338,11 +338,13 @@ public final class WindowRules {
                     BucketRules.requireEvenDeleted(reader, bucket).bucket(), stateOf(reader, bucket)));
         }
         Stamp clocks = Stamp.after(reader);
+        UnwatchedTime unwatched = UnwatchedTime.read(reader);
         return new WindowsReply(
                 windows,
                 clocks.nowMillis(),
                 clocks.lockMillis(),
                 next,
-                UnwatchedTime.read(reader).believedMillis());
+                unwatched.believedMillis(),
+                unwatched.jumped() != 0);
     }
 }

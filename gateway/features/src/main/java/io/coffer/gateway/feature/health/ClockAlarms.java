@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.health;
 
 import static io.coffer.common.text.Plural.count;
 
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.common.metadata.recovery.WindowQuery;
@@ -17,26 +16,21 @@ import java.util.List;
  * The alarms about a time of day that contradicts the metadata.
  *
  * @param reachedMillis the latest time that the metadata have seen
- * @param unconfirmed the time by which the clock is ahead of the {@link TrustedTime}
+ * @param unconfirmed the time by which the clock is ahead of the {@link TrustedTime} after a large jump; otherwise zero
  */
 public record ClockAlarms(long reachedMillis, Duration unconfirmed) {
     /** Clients can still sign with a smaller error, and it ends before anybody could act. */
     private static final Duration BEHIND = Duration.ofMinutes(15);
 
-    /** A store may be switched off for a long weekend. */
-    private static final Duration AHEAD = Duration.ofDays(4);
-
     static ClockAlarms survey(MetadataService metadata, long nowMillis) throws RefusedException, RequestException {
         WindowsReply clocks = metadata.query(WindowQuery.ListWindows.CLOCKS);
         long lead = Math.min(nowMillis, clocks.clockMillis()) - TrustedTime.limit(clocks);
-        // Before version 9, all downtime of the store's life would add up to an alarm without an end.
-        boolean isOnTrial = lead > 0 && metadata.hasReached(KnownVersions.RELEASE_0_6);
-        return new ClockAlarms(metadata.idClock().millis(), Duration.ofMillis(isOnTrial ? lead : 0));
+        return new ClockAlarms(metadata.idClock().millis(), Duration.ofMillis(clocks.hasJumped() ? lead : 0));
     }
 
     List<Alarm> at(long nowMillis) {
         List<Alarm> alarms = new ArrayList<>();
-        if (unconfirmed.compareTo(AHEAD) > 0) {
+        if (unconfirmed.compareTo(TrustedTime.LARGE_JUMP) > 0) {
             alarms.add(AlarmKind.CLOCK_JUMPED.of(
                     "clock",
                     "The clock shows %s, which is %s later than the store has measured. Either the clock is wrong, or the store was switched off for that long."

@@ -376,6 +376,17 @@ final class AlarmsTest extends AdminFixture {
     }
 
     @Test
+    void shortDowntimesDoNotAddUpToAnAlarm() throws Exception {
+        for (int weekend = 0; weekend < 3; weekend++) {
+            restartWithClockAhead(Duration.ofDays(3));
+        }
+        expect();
+        restartWithClockAhead(Duration.ofDays(5));
+        restartWithClockAhead(Duration.ofDays(3));
+        expect(AlarmKind.CLOCK_JUMPED);
+    }
+
+    @Test
     void noStoreNamesCustomersToEverybodyInItsMetrics() throws Exception {
         scraped = """
                 # HELP coffer_quota_used The use
