@@ -8,14 +8,15 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.link.DestinationTrial;
 import io.coffer.gateway.feature.replication.link.OwnSite;
 import io.coffer.gateway.store.metadata.Pages;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Checks the copies at the destinations that release 0.5.0 accepted without versioning. That release replaced and deleted copies there, and kept
- * their receipts. A new generation outdates those, once no gateway of that release is left. Used by the job's thread.
+ * their receipts. A new generation outdates those, once no gateway of that release is left. An instance is used by one thread.
  */
-final class FormerMirrors {
+public final class FormerMirrors {
     /** The finding by which the trial of that release has marked such a destination. */
     static final String MARK =
             "The bucket there has no versioning, so each write replaces its copy, and a delete marker deletes it.";
@@ -56,18 +57,23 @@ final class FormerMirrors {
     /** Another gateway may have been faster. */
     private ReplicationDestination unmarked(ReplicationDestination destination) {
         TrialReport trial = destination.trial();
-        if (!trial.missing().contains(MARK)) {
-            return destination;
-        }
-        return destination
-                .inNextGeneration(
+        return with(destination, new TrialReport(reworded(trial.missing()), trial.unchecked(), trial.tagless()));
+    }
+
+    /** Gives a destination another report. If that removes the mark, no later search finds it, so its receipts are outdated at once. */
+    ReplicationDestination with(ReplicationDestination destination, TrialReport report) {
+        ReplicationDestination changed = destination.with(report);
+        return destination.trial().missing().contains(MARK) && !report.missing().contains(MARK)
+                ? changed.inNextGeneration(
                         site.metadata().idClock().millis(),
                         destination.generation().resynchronised())
-                .with(new TrialReport(
-                        trial.missing().stream()
-                                .map(one -> one.equals(MARK) ? DestinationTrial.NO_VERSIONING : one)
-                                .toList(),
-                        trial.unchecked(),
-                        trial.tagless()));
+                : changed;
+    }
+
+    /** Replaces the mark, which describes the former behaviour, with the finding of this release. */
+    public static List<String> reworded(List<String> findings) {
+        return findings.stream()
+                .map(one -> one.equals(MARK) ? DestinationTrial.NO_VERSIONING : one)
+                .toList();
     }
 }

@@ -190,9 +190,10 @@ public final class Replications implements Measured {
         // Two buckets that choose at the same time may take the same lane, and at least one of them then sees that.
         Set<Integer> taken = lanesOf(bucket, added);
         requireUnused(bucket, takesUsed ? List.of() : added);
+        FormerMirrors mirrors = new FormerMirrors(site);
         for (int i = 0; i < destinations.size(); i++) {
             ReplicationDestination one = destinations.get(i);
-            destinations.set(i, one.with(trials.report(bucket, one, added.contains(one), takesUsed)));
+            destinations.set(i, mirrors.with(one, trials.report(bucket, one, added.contains(one), takesUsed)));
         }
         claim(bucket, added);
         while (true) {

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.metadata.replica.TrialReport;
 import io.coffer.common.time.ManualTime;
+import io.coffer.gateway.feature.replication.link.DestinationTrial;
 import io.coffer.gateway.feature.replication.link.OwnSite;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,29 @@ class FormerMirrorsTest {
             new FormerMirrors(site).recheck();
             assertThat(send(source)).isEmpty();
         }
+    }
+
+    @Test
+    void aNewTrialThatRemovesTheMarkOutdatesTheReceipts() throws Exception {
+        try (SimulatedSite source = new SimulatedSite("site1", new ManualTime(1_800_000_000_000L), Duration.ZERO, 1)) {
+            FormerMirrors mirrors = new FormerMirrors(source.site());
+            ReplicationDestination mirror = destination("mirror", FormerMirrors.MARK);
+            ReplicationDestination sound = destination("sound", "Another finding.");
+
+            ReplicationDestination tried = mirrors.with(mirror, TrialReport.NONE);
+
+            assertThat(tried.trial()).isEqualTo(TrialReport.NONE);
+            assertThat(tried.generation().millis())
+                    .isGreaterThan(mirror.generation().millis());
+            assertThat(mirrors.with(mirror, mirror.trial()).generation()).isEqualTo(mirror.generation());
+            assertThat(mirrors.with(sound, TrialReport.NONE).generation()).isEqualTo(sound.generation());
+        }
+    }
+
+    @Test
+    void theMarkIsShownAsTheFindingOfThisRelease() {
+        assertThat(FormerMirrors.reworded(List.of(FormerMirrors.MARK, "Another finding.")))
+                .containsExactly(DestinationTrial.NO_VERSIONING, "Another finding.");
     }
 
     /** Stores a receipt for each destination that waits for the version, and returns their names. */

@@ -26,6 +26,7 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.feature.replication.DestinationStatus;
+import io.coffer.gateway.feature.replication.FormerMirrors;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.link.Comparison;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
@@ -209,7 +210,7 @@ public final class ReplicationRoutes {
                         status.failure(),
                         FailedVersion.of(status.failed(), withKeys),
                         status.moreFailed(),
-                        status.destination().trial().warnings(),
+                        FormerMirrors.reworded(status.destination().trial().warnings()),
                         status.destination().trial().unchecked()))
                 .toList();
     }
