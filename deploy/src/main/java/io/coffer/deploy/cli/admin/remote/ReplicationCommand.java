@@ -81,6 +81,11 @@ public final class ReplicationCommand extends Noun {
                         one.path("bucket").asString() + " to "
                                 + one.path("destination").asString());
             }
+            if (!admin.printsJson()
+                    && all.valueStream().anyMatch(one -> !one.path("warnings").isEmpty())) {
+                admin.print(
+                        "\nWarnings stay until the destination is tried again. After a correction, repeat 'coffer admin replication start', or store the rules again.");
+            }
         }
         return 0;
     }
