@@ -45,6 +45,7 @@ final class AnswerFieldsTest {
     private static final List<String> EXCUSED = List.of(
             "Usage.java:\\d+ 'buckets' .*", // Only the rows that sum up an account have it.
             "(Replication|Pair)Command.java:\\d+ 'archived' .*", // The sums are named after the findings.
+            "Namesakes.java:\\d+ '(members|secretKey)' .*", // They are in MinIO's export.
             "SetupCommand.java:\\d+ 'joinLine' .*"); // It reads the command's own output.
 
     private static JsonNode openApi = MissingNode.getInstance();
