@@ -32,7 +32,7 @@ import org.apache.sshd.sftp.client.SftpClient.OpenMode;
  */
 final class Client implements AutoCloseable {
     static final List<String> TAGS = List.of("", "red", "green", "blue");
-    private static final int MIN_PART_BYTES = 5 << 20;
+    static final int MIN_PART_BYTES = 5 << 20;
 
     /** Larger objects are not joined to others, so that they do not fill the disks. */
     private static final int MAX_JOINED_BYTES = 2 << 20;

@@ -20,11 +20,12 @@ import java.util.Random;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Destroys every chunk of two old versions, and rolls their bucket back. It is no bucket of the model, whose faults lose nothing. */
+/** Destroys every chunk of two old versions, changes the tag of a third, and rolls their bucket back. It is no bucket of the model, whose faults lose nothing. */
 final class LostChunks {
     private static final String BUCKET = "damaged";
     private static final List<String> LOST = List.of("deleted-lost", "replaced-lost");
     private static final List<String> WHOLE = List.of("deleted-whole", "replaced-whole");
+    private static final String RETAGGED = "retagged";
 
     /** No client writes a chunk of about this length. */
     private static final int LOST_BYTES = 3_456_789;
@@ -49,12 +50,14 @@ final class LostChunks {
         store.admin("PUT", route("window"), Map.of("length", "1d"));
         LOST.forEach(key -> put(key, random, LOST_BYTES));
         WHOLE.forEach(key -> put(key, random, 100_000));
+        store.s3("PUT", "/" + BUCKET + "/" + RETAGGED, "unchanged", "x-amz-tagging", Version.TAG + "=red");
         String moment = store.get(route("window")).path("latest").asString();
         store.admin("POST", route("views"), Map.of("name", "undamaged", "at", moment));
         for (List<String> keys : List.of(LOST, WHOLE)) {
             store.s3("DELETE", "/" + BUCKET + "/" + keys.getFirst(), "");
             store.s3("PUT", "/" + BUCKET + "/" + keys.getLast(), "later");
         }
+        store.s3("DELETE", "/" + BUCKET + "/" + RETAGGED + "?tagging", "");
         assertThat(destroyChunks()).as("the destroyed chunks").isGreaterThanOrEqualTo(2 * LOST.size());
         store.pages("verify", Map.of("bucket", BUCKET));
 
@@ -80,12 +83,11 @@ final class LostChunks {
                 () -> !store.get(route("rollback")).path("state").asString().equals("running"));
         JsonNode status = store.get(route("rollback"));
         if (!status.path("state").asString().equals("done")
-                || !status.path("failedKeys")
-                        .valueStream()
-                        .map(JsonNode::asString)
-                        .toList()
-                        .equals(LOST)) {
+                || !keys(status, "failedKeys").equals(LOST)) {
             scene.report(Finding.of(Promise.RECOVERY, LOST + " are lost, but the rollback is " + status));
+        }
+        if (!keys(status, "alteredKeys").equals(List.of(RETAGGED))) {
+            scene.report(Finding.of(Promise.RECOVERY, RETAGGED + " has lost its tag, but the rollback is " + status));
         }
         CurrentObjects.differences(store, result, "undamaged", WHOLE)
                 .forEach(difference -> scene.report(Finding.of(Promise.RECOVERY, difference)));
@@ -94,6 +96,10 @@ final class LostChunks {
                     .isEqualTo(store.s3("GET", "/undamaged/" + key, "").body());
         }
         scene.journal.count("rollback over lost chunks", true);
+    }
+
+    private static List<String> keys(JsonNode status, String field) {
+        return status.path(field).valueStream().map(JsonNode::asString).toList();
     }
 
     /** Compaction moves chunks meanwhile, so the search is repeated until it finds no whole one in unchanged segments. */

@@ -37,8 +37,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>Theft. One more round writes versions in compliance mode. A cluster then loses all system disks and a data disk, and is recovered with the
  *       other disks in other hosts. Then the {@link Thief} acts. The buckets with a window are recovered afterwards, and a further one is rolled back
  *       over {@link LostChunks}. Last come the {@link StolenKeys}.
+ *   <li>Quiet checks. Without a fault, {@link Rights} are taken away, {@link Protocols} share objects, and {@link Copies} are made.
  *   <li>Safeguards. Approvals are switched on, and the {@link Guards} race during five more faults. This needs {@code oathtool}. The short run on a single
  *       node leaves it out.
+ *   <li>Wrong clock. The remote starts again after a {@link ClockJump}.
  * </ol>
  */
 final class ModelRun {
@@ -73,7 +75,7 @@ final class ModelRun {
                 SshClient ssh = SftpCalls.startSsh()) {
             ModelRun run = new ModelRun(scene, seed, ssh);
             try {
-                run.play(rounds);
+                run.play(rounds, ssh);
             } finally {
                 run.clients.forEach(Client::close);
             }
@@ -83,7 +85,7 @@ final class ModelRun {
         }
     }
 
-    private void play(int rounds) throws Exception {
+    private void play(int rounds, SshClient ssh) throws Exception {
         Random setup = new Random(random.nextLong());
         scene.start(setup);
 
@@ -131,9 +133,13 @@ final class ModelRun {
         new Thief(scene).raid(random, checks, faults);
         new LostChunks(scene).play(random);
         new StolenKeys(scene, random).play();
+        new Rights(scene).play();
+        new Protocols(scene).play(ssh);
+        new Copies(scene).play(setup);
         if (Suite.isThorough() || scene.store.isCluster()) {
             new Guards(scene).play(random, faults);
         }
+        ClockJump.play(scene);
         scene.journal.end();
     }
 

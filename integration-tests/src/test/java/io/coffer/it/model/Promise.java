@@ -11,7 +11,7 @@ enum Promise {
     LOCKS("A locked version stays readable and survives the loss of a disk, whatever the root key does"),
     /**
      * Every view is read after each round, after the restore, and without one disk after the theft. Tags and locks are the last ones that a version
-     * had.
+     * had, so a rollback must name the keys whose tags it leaves changed.
      */
     RECOVERY("A view shows its moment, and a rollback brings it back, whatever the root key does"),
     /**
@@ -24,6 +24,12 @@ enum Promise {
     /** The old backup key is refused, and the new one has room. In a cluster, the target with versions is split. */
     RESPONSE(
             "One command brings an attacked target back with all its versions, and only the thief's versions and uploads go"),
+    /** A link ends with its creator and a grant with its user, also if a namesake follows. No view is public. */
+    RIGHTS("No link, grant, view or forced deletion passes a denial or outlasts a right"),
+    /** S3 may refuse a large object of Swift, but must not show its manifest. */
+    PROTOCOLS("Every protocol sees the same object, and a partial change keeps its attributes"),
+    COPIES("A copy has the bytes and the ETag of one whole version, also if its source is overwritten meanwhile"),
+    CLOCK("A start with a clock that is ahead expires nothing early"),
     /** Replication must become current, and {@code replication verify} makes the comparison. */
     REPLICAS("Replication reports that both sites agree"),
     /** The webhook refuses one event in each round, which must arrive when the events set aside are resent. */

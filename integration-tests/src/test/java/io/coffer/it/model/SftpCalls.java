@@ -59,6 +59,16 @@ final class SftpCalls implements AutoCloseable {
         });
     }
 
+    /** Changes some bytes of an existing file. */
+    RawResponse patch(Key key, long start, byte[] bytes) {
+        return call(key, sftp -> {
+            CloseableHandle file = sftp.open(key.path(), OpenMode.Write);
+            send(sftp, file, start, bytes);
+            file.close();
+            return new byte[0];
+        });
+    }
+
     /** Sends the second half of a file before the first, reads across both, and sets the time, as programs over sshfs do. */
     RawResponse writeOutOfOrder(Key key, byte[] bytes) {
         return call(key, sftp -> {

@@ -29,6 +29,11 @@ public final class SteppedClock {
         return "-Dcoffer.clock-error-file=" + file;
     }
 
+    /** The JVM option that gives a process the present time as the error of its host's clock, which it does not trust as it trusts a step. */
+    String errorOption() {
+        return "-Dcoffer.clock-error-millis=" + ahead.toMillis();
+    }
+
     public synchronized void advance(Duration step) {
         ahead = ahead.plus(step);
         shared.putLong(0, ahead.toMillis());
