@@ -143,8 +143,6 @@ class WorstWeekPageIT {
                     access key | %s
                     secret key | %s
                     passphrase |
-                    every unprotected bucket | y
-                    days |
                     new buckets | y
                     days |
                     long retentions | y
