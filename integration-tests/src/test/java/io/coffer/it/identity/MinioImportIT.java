@@ -250,9 +250,9 @@ class MinioImportIT {
             for (String call : List.of(
                     "POST accounts/-/users {'name':'~app'}",
                     "POST accounts/-/users {'name':'~keeper'}",
-                    "POST keys {'account':'-','user':'~keeper','accessKey':'~keeper','secretKey':'another-secret'}",
+                    "POST keys {'account':'-','user':'~keeper'}",
                     "POST accounts/-/users {'name':'~old'}",
-                    "POST keys {'account':'-','user':'~old','accessKey':'~old','secretKey':'another-secret'}",
+                    "POST keys {'account':'-','user':'~old'}",
                     "POST accounts/-/policies {'name':'photos','document':" + READ + "}",
                     "PUT accounts/-/users/~old/policies/photos ",
                     "POST accounts/-/users/~old/disable ",
