@@ -76,9 +76,10 @@ public final class AdminRequest {
     }
 
     private static JsonNode parse(Route route, String text) throws AdminException {
-        // A PUT replaces everything, so a body that was forgotten must not count as an empty one.
+        // A PUT of flags whose body was forgotten would clear them all.
         boolean needed = route.body().stream().anyMatch(Field::required)
-                || route.method().equals("PUT");
+                || route.method().equals("PUT")
+                        && route.body().stream().allMatch(field -> field.type() == Field.Type.FLAG);
         String given = text.isBlank() && !needed ? "{}" : text;
         JsonNode object;
         try {
