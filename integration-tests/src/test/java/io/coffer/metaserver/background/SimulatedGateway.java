@@ -13,6 +13,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.job.JobException;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -42,6 +43,7 @@ import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.object.StoredBody;
 import io.coffer.gateway.store.payload.ObjectBody;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.rewrite.Rewrites;
 import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.Tiers;
@@ -258,6 +260,9 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
         } catch (RefusedException e) {
             // The bucket has got another policy, or the copy or its command took too long.
             assertThat(e.refusal()).isIn(Refusal.SOURCE_CHANGED, Refusal.EXTENT_TOO_OLD, Refusal.REQUEST_TOO_OLD);
+        } catch (JobException e) {
+            // Full disks are among the faults, and a conversion reports that it waits for them.
+            assertThat(e).hasMessageEndingWith(BackgroundRoom.WAITS);
         } catch (Exception e) {
             throw new AssertionError(e);
         }
