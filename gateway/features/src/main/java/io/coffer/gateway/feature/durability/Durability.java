@@ -63,11 +63,11 @@ record Durability(Duration rebuild, double annualLoss, String weakest, double an
                 annualLoss(members, layout.isOneProcess() ? members - 1 : (members - 1) / 2, OPERATOR));
         for (VolumeKind kind : List.of(large, first)) {
             // The chunks on one device do not fail independently.
-            int borne = layout.tolerated(kind, FailureDomain.DISK);
-            if (borne < kind.scheme().losses() && layout.hasSharedDevices()) {
+            int tolerated = layout.tolerated(kind, FailureDomain.DISK);
+            if (tolerated < kind.scheme().losses() && layout.hasSharedDevices()) {
                 parts.merge(
                         kind.equals(large) ? Losses.LARGE : Losses.SMALL,
-                        annualLoss(borne + 1, borne, exposed),
+                        annualLoss(tolerated + 1, tolerated, exposed),
                         Math::max);
             }
         }
@@ -76,11 +76,11 @@ record Durability(Duration rebuild, double annualLoss, String weakest, double an
         return new Durability(rebuild, weakest.getValue(), weakest.getKey(), chunks);
     }
 
-    /** One member fails, and as many more as are borne fail before it is whole again. */
-    private static double annualLoss(int members, int borne, Duration exposed) {
+    /** One member fails, and as many more as the scheme tolerates fail before it is whole again. */
+    private static double annualLoss(int members, int tolerated, Duration exposed) {
         double rate = FAILURES_PER_YEAR_PERCENT / 100.0;
         double loss = members * rate;
-        for (int further = 1; further <= borne; further++) {
+        for (int further = 1; further <= tolerated; further++) {
             loss *= rate * exposed.toSeconds() / YEAR.toSeconds() * (members - further) / further;
         }
         return Math.min(1, loss);

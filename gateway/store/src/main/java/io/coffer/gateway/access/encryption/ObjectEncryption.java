@@ -75,7 +75,7 @@ public final class ObjectEncryption {
 
     /**
      * The encryption of an object that takes the place of another. If that one has none, the bucket's default applies. An object that is written
-     * anew also gets the bucket's managed key in place of the store's key.
+     * again also gets the bucket's managed key in place of the store's key.
      */
     public WriteEncryption ofSuccessor(Request request, Bucket bucket, @Nullable Encryption former)
             throws RequestException {

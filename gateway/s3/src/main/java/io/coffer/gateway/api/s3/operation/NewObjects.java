@@ -173,7 +173,7 @@ public record NewObjects(
             ContentHeaders.refuseManifest(former);
         }
         ObjectAttributes kept = new ObjectAttributes(headers, metadata).withLock(given.lock());
-        // A file that is written anew must be readable without a restore.
+        // A rewritten file must be readable without a restore.
         return isWhole && ClassMark.of(former).archive()
                 ? classes.assign(request, bucket, kept)
                 : classes.inherit(bucket, kept, ClassMark.nameIn(former));
