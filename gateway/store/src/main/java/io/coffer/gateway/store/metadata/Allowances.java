@@ -84,7 +84,7 @@ public final class Allowances {
                 try {
                     if (attempt > UNPAUSED_ATTEMPTS) {
                         // Writers in different groups may be recalling the last room from one another.
-                        MetadataService.pause(
+                        RetriedCalls.pause(
                                 Duration.ofMillis(ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS)));
                     }
                     refill(bucket, group, Shortfall.of(refused));

@@ -3,16 +3,13 @@ package io.coffer.gateway.store.metadata;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.concurrent.CoarseWait;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.LockTime;
 import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -30,65 +27,37 @@ import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
-import io.coffer.common.trace.Span;
-import io.coffer.common.trace.Tracing;
-import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Makes blocking calls to the metadata groups on the request's thread. It routes a key to its group, follows a partition that has
- * moved, and retries a call that found no leader until its deadline, always under the same request id. Without a leader the call
- * fails with ServiceUnavailable at the deadline; under overload it fails early with SlowDown. Thread-safe.
+ * The gateway's calls to the metadata groups, which block the request's thread. {@link PartitionRouter} routes a key to its group and follows a
+ * partition that has moved. {@link RetriedCalls} retries a call that found no leader, always under the same request id. Without a leader the call
+ * fails with ServiceUnavailable at its deadline; under overload it fails early with SlowDown. Thread-safe.
  */
 public final class MetadataService implements SystemGroupCalls<RequestException>, Measured {
-    private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
-
     /** How often a caller with a loop of its own follows partitions that have changed. {@link #following} needs no such limit. */
     public static final int MAX_REROUTES = 4;
 
-    /** How often a call is retried under overload. If the overload lasts longer, only the clients can reduce it. */
-    private static final int MAX_OVERLOADED_REPEATS = 3;
-
-    private static final Duration SPLIT_PAUSE = Duration.ofMillis(40);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
-
-    private final MetricSet metrics = new MetricSet();
     private final MetadataClient client;
     private final InstantSource idClock;
     private final InstantSource dateClock;
     private final Supplier<RandomGenerator> random;
-    private final Duration deadline;
+    private final RetriedCalls calls;
+    private final PartitionRouter router;
     private final Allowances allowances;
     private final IdentityLog identityLog;
-    private final Layouts layouts = new Layouts();
-    private final LongAdder repeats =
-            metrics.counter("coffer.metadata.calls.repeated", "Calls to metadata groups that were retried");
-    private final LongAdder unanswered =
-            metrics.counter("coffer.metadata.calls.given.up", "Calls to metadata groups that were given up");
-
-    private final LongAdder routedCalls = new LongAdder();
 
     private volatile @Nullable String clusterId;
 
@@ -105,7 +74,8 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         this.idClock = () -> Instant.ofEpochMilli(client.birthMillis(clock.millis()));
         this.dateClock = () -> Instant.ofEpochMilli(TrustedTime.date(idClock.millis(), clock.millis()));
         this.random = random;
-        this.deadline = deadline;
+        this.calls = new RetriedCalls(client, deadline);
+        this.router = new PartitionRouter(calls);
         this.allowances = new Allowances(this, clock);
         this.identityLog = new IdentityLog(this, clock);
     }
@@ -120,7 +90,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     @Override
     public MetricSet metrics() {
-        return metrics;
+        return calls.metrics();
     }
 
     /**
@@ -261,14 +231,14 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     public <R extends Reply> R query(
             Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupQuery<R>> query)
             throws RefusedException, RequestException {
-        return routed(bucket, key, partition -> query(partition.group(), query.apply(ref(bucket, partition))));
+        return router.routed(bucket, key, partition -> query(partition.group(), query.apply(ref(bucket, partition))));
     }
 
     /** Commits a command in the group that holds the key, within the quotas of the bucket. */
     public <R extends Reply> R submit(
             Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupCommand<R>> command)
             throws RefusedException, RequestException {
-        return routed(bucket, key, partition -> submitIn(bucket, partition, command));
+        return router.routed(bucket, key, partition -> submitIn(bucket, partition, command));
     }
 
     /** Commits a command in one partition, within the quotas of the bucket, and without following a split. */
@@ -281,7 +251,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     /** Asks one group, without routing. */
     public <R extends Reply> R query(GroupId group, Query<R> query) throws RefusedException, RequestException {
-        return traced(query, () -> retried(group, () -> client.query(group, query)));
+        return calls.query(group, query);
     }
 
     /** The clock for the creation time in new ids: see {@link MetadataClient#birthMillis}. */
@@ -296,8 +266,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     /** Commits a command in one group, without routing. */
     public <R extends Reply> R submit(GroupId group, Command<R> command) throws RefusedException, RequestException {
-        RequestId request = RequestId.create(idClock.millis(), random.get());
-        return traced(command, () -> retried(group, () -> client.submit(group, request, command)));
+        return calls.submit(group, RequestId.create(idClock.millis(), random.get()), command);
     }
 
     /**
@@ -337,7 +306,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     /** The number of calls about single keys so far. It rises while this gateway serves clients. */
     public long routedCalls() {
-        return routedCalls.sum();
+        return router.routedCalls();
     }
 
     public static PartitionRef ref(Bucket bucket, Partition partition) {
@@ -353,33 +322,17 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
 
     /** The partition that holds a key. */
     public static Partition partitionOf(Bucket bucket, String key) {
-        return bucket.partitions().get(indexOf(bucket, key));
+        return PartitionRouter.partitionOf(bucket, key);
     }
 
     /** The place of that partition among those of the bucket. */
     public static int indexOf(Bucket bucket, String key) {
-        List<Partition> partitions = bucket.partitions();
-        int low = 0;
-        int high = partitions.size() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (KeyOrder.compare(partitions.get(middle).startKey(), key) <= 0) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return low;
-    }
-
-    private <R> R routed(Bucket bucket, String key, PartitionCall<R> call) throws RefusedException, RequestException {
-        routedCalls.increment();
-        return following(bucket, now -> call.on(partitionOf(now, key)));
+        return PartitionRouter.indexOf(bucket, key);
     }
 
     /** The bucket with the newest partitions that this gateway knows. It makes no call. */
     public Bucket newest(Bucket bucket) {
-        return layouts.newest(bucket);
+        return router.newest(bucket);
     }
 
     /** Work that depends on the partitions of a bucket. */
@@ -393,41 +346,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
      * on only if the partitions have not changed. NoSuchBucket if the bucket is gone.
      */
     public <R> R following(Bucket bucket, LayoutCall<R> call) throws RefusedException, RequestException {
-        Bucket now = newest(bucket);
-        while (true) {
-            try {
-                return call.on(now);
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.WRONG_PARTITION) {
-                    throw e;
-                }
-                Bucket refused = now;
-                now = after(refused);
-                if (now.partitions().equals(refused.partitions())) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private Bucket after(Bucket refused) throws RequestException {
-        Bucket known = newest(refused);
-        if (!known.partitions().equals(refused.partitions())) {
-            return known;
-        }
-        try {
-            Bucket found = query(new BucketQuery.GetBucket(new BucketName(refused.tenant(), refused.name()).folded()))
-                    .bucket();
-            if (found.id().equals(refused.id())) {
-                layouts.replace(refused, found.partitions());
-                return refused.withPartitions(found.partitions());
-            }
-        } catch (RefusedException e) {
-            if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
-                throw Refusals.toS3(e);
-            }
-        }
-        throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", refused.name());
+        return router.following(bucket, call);
     }
 
     /** Work with some items whose keys are all in one partition. */
@@ -439,22 +358,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     /** Passes each item to one successful batch, and those of one key in their order. A split regroups the items that are left. */
     public <T> void inBatches(Bucket bucket, List<T> items, Function<T, String> key, int size, Batch<T> batch)
             throws RefusedException, RequestException {
-        Deque<T> left = new ArrayDeque<>(items.stream()
-                .sorted(Comparator.comparing(key, KeyOrder::compare))
-                .toList());
-        while (!left.isEmpty()) {
-            int done = routed(bucket, key.apply(left.getFirst()), partition -> {
-                List<T> some = left.stream()
-                        .limit(size)
-                        .takeWhile(item -> partition.contains(key.apply(item)))
-                        .toList();
-                batch.run(partition, some);
-                return some.size();
-            });
-            for (int i = 0; i < done; i++) {
-                left.removeFirst();
-            }
-        }
+        router.inBatches(bucket, items, key, size, batch);
     }
 
     /** The same bucket with its partitions as they are now. NoSuchBucket, also if another one has its name. */
@@ -467,125 +371,5 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
             throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", bucket.name());
         }
         return found;
-    }
-
-    /** @param what names the span */
-    private static <R> R traced(Object what, MetadataCall<R> call) throws RefusedException, RequestException {
-        if (!Tracing.isOn()) {
-            return call.run();
-        }
-        Span span = Tracing.call("metadata " + what.getClass().getSimpleName());
-        try (Work.Scope scope = Work.current().in(span).enter()) {
-            return call.run();
-        } catch (RefusedException e) {
-            span.put("error.type", e.refusal().name());
-            throw e;
-        } catch (RequestException e) {
-            span.fail(e.error().code());
-            throw e;
-        } finally {
-            span.end();
-        }
-    }
-
-    private <R> R retried(GroupId group, Supplier<CompletableFuture<R>> call)
-            throws RefusedException, RequestException {
-        Duration patience = RequestDeadline.of(deadline);
-        long start = System.nanoTime();
-        Duration pause = FIRST_PAUSE;
-        int turnedAway = 0;
-        boolean inDoubt = false;
-        while (true) {
-            Duration left = patience.minusNanos(System.nanoTime() - start);
-            try {
-                R reply = await(call.get(), left);
-                RequestDeadline.restore();
-                return reply;
-            } catch (RefusedException e) {
-                if (e.refusal() == Refusal.NODE_REMOVED) {
-                    // This gateway is about to end, and the client should try another one.
-                    throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
-                }
-
-                // A bucket group reaches the cluster's version a moment after the system group.
-                // One that is being split serves again after a moment too.
-                boolean catchingUp =
-                        e.refusal() == Refusal.SPLITTING || e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
-                pause = e.refusal() == Refusal.SPLITTING ? SPLIT_PAUSE : pause;
-                boolean last = !catchingUp || left.minus(pause).isNegative();
-                // Callers undo their work after a refusal, so none is reported if an attempt may have been committed.
-                // A deposed leader may refuse, for its version, a command that its successor has committed.
-                if (last && (catchingUp || inDoubt && e.refusal().leavesEarlierAttemptsInDoubt())) {
-                    throw Refusals.toS3(e);
-                }
-                if (last) {
-                    throw e.refusal() == Refusal.NO_SPACE && client.isSingleNode() ? e.asPermanent() : e;
-                }
-            } catch (MetadataUnavailableException e) {
-                boolean late = left.minus(pause).isNegative();
-                switch (e.reason()) {
-                    case OVERLOADED -> {
-                        turnedAway++;
-                        if (late || turnedAway > MAX_OVERLOADED_REPEATS) {
-                            unanswered.increment();
-                            throw new RequestException(RequestError.SLOW_DOWN);
-                        }
-                    }
-                    case NO_ANSWER, NOT_LEADER, NOT_HERE -> {
-                        inDoubt = true;
-                        if (late) {
-                            unanswered.increment();
-                            RequestDeadline.exhaust();
-                            LOG.warn("metadata unavailable for {}: {}", patience, e.getMessage());
-                            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
-                        }
-                    }
-                }
-            }
-            repeats.increment();
-            pause(pause);
-            pause = pause.multipliedBy(2);
-            if (pause.compareTo(LONGEST_PAUSE) > 0) {
-                pause = LONGEST_PAUSE;
-            }
-        }
-    }
-
-    private static <R> R await(CompletableFuture<R> future, Duration left)
-            throws RefusedException, MetadataUnavailableException, RequestException {
-        try {
-            return CoarseWait.get(future, Math.max(1, left.toNanos()));
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case RefusedException refused -> throw refused;
-                case MetadataUnavailableException unavailable -> throw unavailable;
-                case null, default ->
-                    throw new IllegalStateException("a metadata call failed with a bug", e.getCause());
-            }
-        } catch (TimeoutException e) {
-            throw new MetadataUnavailableException("no answer in time", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
-        }
-    }
-
-    static void pause(Duration pause) throws RequestException {
-        try {
-            Thread.sleep(pause);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
-        }
-    }
-
-    @FunctionalInterface
-    private interface MetadataCall<R> {
-        R run() throws RefusedException, RequestException;
-    }
-
-    @FunctionalInterface
-    private interface PartitionCall<R> {
-        R on(Partition partition) throws RefusedException, RequestException;
     }
 }
