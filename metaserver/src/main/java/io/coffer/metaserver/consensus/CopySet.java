@@ -1,20 +1,16 @@
 package io.coffer.metaserver.consensus;
 
-import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,10 +20,7 @@ import org.slf4j.LoggerFactory;
  * The directories of a metaserver without other peers. One is live: Raft and the states work there. The others keep copies, each of which is enough
  * to go on with.
  *
- * <p>A copy that has caught up is a member of the set: nothing is acknowledged before all members have it on disk. The
- * membership is written to every member, with a higher generation, before anything is acknowledged without a lost one.
- * So at a start {@link CopyChoice} knows which directories have everything; all others are refilled. {@link CopyQuorum} limits how many members
- * may be lost at once. Thread-safe.
+ * <p>The set runs a copier for each group and directory, and {@link CopyMembership} records which directories have everything. Thread-safe.
  */
 public final class CopySet implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CopySet.class);
@@ -37,21 +30,11 @@ public final class CopySet implements Closeable {
     private final CopyDirectory live;
 
     // Guarded by this.
-    private final List<CopyDirectory> others = new ArrayList<>();
+    private final CopyMembership membership;
     private final Map<String, GroupCopies> groups = new LinkedHashMap<>();
-    private long generation;
     private @Nullable RaftPeerId soleMember;
     private Set<String> leaving = Set.of();
-
-    /** The members of the last record that reached all of them. */
-    private Set<UUID> agreed = Set.of();
-
-    /** Whether the groups are open, and the other directories know who is a member now. */
-    private boolean begun;
-
     private @Nullable CompleteCopies completeWhenAbandoned;
-
-    private volatile boolean abandoned;
 
     /** A directory's role for the metadata. */
     public enum Role {
@@ -79,6 +62,7 @@ public final class CopySet implements Closeable {
     private CopySet(RaftSettings settings, CopyDirectory live) {
         this.settings = settings;
         this.live = live;
+        this.membership = new CopyMembership(live);
     }
 
     /**
@@ -89,38 +73,12 @@ public final class CopySet implements Closeable {
     public static CopySet open(CopyChoice choice, RaftSettings settings) throws IOException {
         CopySet set = new CopySet(settings, CopyDirectory.open(choice.complete().getFirst(), true));
         try {
-            set.generation = generationOf(set.live.files);
-            CopyRecord.readIntact(set.live.files).ifPresent(record -> set.agreed = record.members());
-            for (FileSystem directory :
-                    choice.complete().subList(1, choice.complete().size())) {
-                set.include(directory, !CopyDirectory.isTwin(directory, set.all()));
-            }
-            for (FileSystem directory : choice.following()) {
-                set.include(directory, !CopyDirectory.isTwin(directory, set.all()));
-            }
-            for (FileSystem directory : choice.behind()) {
-                set.include(directory, false);
-            }
+            set.membership.open(choice);
             return set;
         } catch (IOException | RuntimeException e) {
             set.close();
             throw e;
         }
-    }
-
-    private void include(FileSystem directory, boolean member) throws IOException {
-        try {
-            others.add(CopyDirectory.open(directory, member));
-            generation = Math.max(generation, generationOf(directory));
-        } catch (AlreadyLockedException e) {
-            throw e;
-        } catch (IOException e) {
-            LOG.warn("cannot copy the metadata to {}: {}", CopyChoice.pathOf(directory), e.getMessage());
-        }
-    }
-
-    private static long generationOf(FileSystem directory) throws IOException {
-        return CopyRecord.readIntact(directory).map(CopyRecord::generation).orElse(0L);
     }
 
     /** The directory to open the groups in. */
@@ -132,7 +90,7 @@ public final class CopySet implements Closeable {
     GroupCopies of(String name, RaftPeerId self) throws IOException {
         List<GroupCopier> former;
         synchronized (this) {
-            former = others.stream()
+            former = membership.others().stream()
                     .flatMap(other -> Optional.ofNullable(other.copiers.get(name)).stream())
                     .toList();
         }
@@ -142,8 +100,8 @@ public final class CopySet implements Closeable {
             }
         }
         synchronized (this) {
-            requireInUse();
-            if (others.stream().anyMatch(other -> other.member)) {
+            membership.requireInUse();
+            if (membership.hasCopy()) {
                 // Ratis would find no leader with these damaged, and not say why.
                 FileSystem group = live.files.subdirectory(pathOf(name));
                 GroupVotes.verify(group, StoredGroups.lastTerm(group), self);
@@ -151,7 +109,7 @@ public final class CopySet implements Closeable {
             soleMember = self;
             GroupCopies copies = new GroupCopies();
             groups.put(name, copies);
-            for (CopyDirectory other : List.copyOf(others)) {
+            for (CopyDirectory other : membership.others()) {
                 GroupCopier copier = copier(name, other);
                 if (other.member) {
                     try {
@@ -159,10 +117,10 @@ public final class CopySet implements Closeable {
                     } catch (CopySource.LiveLogException e) {
                         throw new IOException("the metadata in " + live.path() + " can't be used", e);
                     } catch (IOException e) {
-                        drop(other, e);
+                        membership.drop(other, e);
                     }
                 }
-                if (other.member || begun) {
+                if (other.member || membership.hasBegun()) {
                     other.copiers.put(name, copier);
                     copies.add(copier);
                 }
@@ -177,7 +135,8 @@ public final class CopySet implements Closeable {
 
     private GroupCopier copier(String name, CopyDirectory other) {
         return new GroupCopier(
-                "copy-" + name.substring(name.length() - 2) + "-" + others.indexOf(other),
+                "copy-" + name.substring(name.length() - 2) + "-"
+                        + membership.others().indexOf(other),
                 live.files.subdirectory(pathOf(name)),
                 other.files.subdirectory(pathOf(name)),
                 Objects.requireNonNull(soleMember),
@@ -192,7 +151,7 @@ public final class CopySet implements Closeable {
     public void begin() throws IOException {
         List<CopyDirectory> members;
         synchronized (this) {
-            members = others.stream().filter(other -> other.member).toList();
+            members = membership.others().stream().filter(other -> other.member).toList();
         }
         members.forEach(this::awaitEverything);
         beginAtOnce();
@@ -204,7 +163,7 @@ public final class CopySet implements Closeable {
         while (lacksSomething(member)) {
             if (System.nanoTime() - since > ConsensusLimits.COPY_PATIENCE.toNanos()) {
                 synchronized (this) {
-                    drop(member, new IOException("it doesn't catch up"));
+                    membership.drop(member, new IOException("it doesn't catch up"));
                 }
                 return;
             }
@@ -217,12 +176,8 @@ public final class CopySet implements Closeable {
     }
 
     private synchronized void beginAtOnce() throws IOException {
-        begun = true;
-        if (others.isEmpty() && !live.isThere()) {
-            return; // one that was always alone
-        }
-        write();
-        for (CopyDirectory other : others) {
+        membership.begin();
+        for (CopyDirectory other : membership.others()) {
             if (!other.member) {
                 fill(other);
             }
@@ -231,7 +186,7 @@ public final class CopySet implements Closeable {
 
     private void fill(CopyDirectory directory) {
         try {
-            directory.write(record(directory), false);
+            directory.write(membership.record(directory), false);
         } catch (IOException e) {
             directory.noteProblem(e);
         }
@@ -244,43 +199,6 @@ public final class CopySet implements Closeable {
         });
     }
 
-    private CopyRecord record(CopyDirectory of) {
-        return new CopyRecord(of.id, generation, CopyDirectory.idsOf(members()));
-    }
-
-    private List<CopyDirectory> all() {
-        return Stream.concat(Stream.of(live), others.stream()).toList();
-    }
-
-    private List<CopyDirectory> members() {
-        return all().stream().filter(directory -> directory.member).toList();
-    }
-
-    /** Writes the next generation to all its members, the live one first. */
-    private void write() throws IOException {
-        requireInUse();
-        generation++;
-        try {
-            record(live).write(live.files);
-        } catch (IOException e) {
-            // Directories that are being filled get the generation, too: with a higher one than any member has,
-            // they would make all members look old.
-            generation--;
-            throw e;
-        }
-        for (CopyDirectory other : others) {
-            if (other.member) {
-                try {
-                    other.write(record(other), true);
-                } catch (IOException e) {
-                    drop(other, e);
-                    return; // that has written the rest
-                }
-            }
-        }
-        agreed = CopyDirectory.idsOf(members());
-    }
-
     /**
      * Keeps a copy in another directory from now on; does nothing if there is one. The directory's content is replaced.
      *
@@ -288,7 +206,7 @@ public final class CopySet implements Closeable {
      * @param claim makes the directory this server's, once it is known to lack everything
      */
     public void keepIn(FileSystem directory, Claim claim) throws IOException {
-        requireInUse();
+        membership.requireInUse();
         String path = CopyChoice.pathOf(directory);
         CopyDirectory known = known(path);
         // Asked without the lock: its disk may hang.
@@ -300,24 +218,24 @@ public final class CopySet implements Closeable {
                 return;
             }
             synchronized (this) {
-                others.remove(known);
+                membership.remove(known);
             }
         }
         CopyDirectory added = CopyDirectory.open(directory, false);
         try {
             CopyRecord record;
             synchronized (this) {
-                requireInUse();
+                membership.requireInUse();
                 if (!live.isThere()) {
-                    write();
+                    membership.write();
                 }
-                record = record(added);
+                record = membership.record(added);
             }
             added.write(record, false);
             claim.write(directory);
             synchronized (this) {
-                requireInUse();
-                others.add(added);
+                membership.requireInUse();
+                membership.add(added);
                 fill(added);
             }
         } catch (IOException | RuntimeException e) {
@@ -340,7 +258,7 @@ public final class CopySet implements Closeable {
     /** Closes all files of a copy, so that its drive can be mounted again. Returns false if the live directory cannot note the loss. */
     private boolean retire(CopyDirectory gone) throws IOException {
         synchronized (this) {
-            drop(gone, new IOException(CopyDirectory.GONE));
+            membership.drop(gone, new IOException(CopyDirectory.GONE));
             if (gone.member) {
                 return false;
             }
@@ -363,7 +281,7 @@ public final class CopySet implements Closeable {
         repairRecords();
         List<CopyDirectory> all;
         synchronized (this) {
-            all = List.copyOf(others);
+            all = membership.others();
         }
         for (CopyDirectory other : all) {
             try {
@@ -380,14 +298,16 @@ public final class CopySet implements Closeable {
     private void repairRecords() {
         Map<CopyDirectory, CopyRecord> written = new LinkedHashMap<>();
         synchronized (this) {
-            members().forEach(member -> written.put(member, record(member)));
+            membership.members().forEach(member -> written.put(member, membership.record(member)));
         }
         written.forEach((directory, record) -> {
             try {
                 // Read without the lock, because its disk may hang.
                 if (directory.files.exists(CopyRecord.FILE)
                         && !CopyRecord.readIntact(directory.files).equals(Optional.of(record))) {
-                    rewrite(directory, record);
+                    synchronized (this) {
+                        membership.rewrite(directory, record);
+                    }
                 }
             } catch (IOException e) {
                 LOG.debug("the record in {} can't be verified", directory.path(), e);
@@ -395,15 +315,8 @@ public final class CopySet implements Closeable {
         });
     }
 
-    private synchronized void rewrite(CopyDirectory directory, CopyRecord expected) throws IOException {
-        if (begun && !abandoned && expected.generation() == generation) {
-            LOG.warn("the file '{}' in {} is damaged", CopyRecord.FILE, directory.path());
-            write();
-        }
-    }
-
     private synchronized @Nullable CopyDirectory known(String path) {
-        return others.stream()
+        return membership.others().stream()
                 .filter(other -> other.path().equals(path))
                 .findFirst()
                 .orElse(null);
@@ -421,7 +334,7 @@ public final class CopySet implements Closeable {
                 if (directory.member) {
                     throw new IOException("it counts as complete");
                 }
-                record = record(directory);
+                record = membership.record(directory);
             }
             directory.write(record, true);
         }
@@ -442,14 +355,14 @@ public final class CopySet implements Closeable {
                 if (directory == null) {
                     copier.end();
                 } else {
-                    drop(directory, why);
+                    membership.drop(directory, why);
                 }
             }
         }
     };
 
     private synchronized @Nullable CopyDirectory directoryOf(GroupCopier copier) {
-        return others.stream()
+        return membership.others().stream()
                 .filter(other -> other.copiers.containsValue(copier))
                 .findFirst()
                 .orElse(null);
@@ -467,56 +380,12 @@ public final class CopySet implements Closeable {
                 || !directory.inStep.containsAll(directory.copiers.values())) {
             return;
         }
-        directory.member = true;
-        try {
-            write();
-            if (directory.member) {
-                directory.problem = "";
-                LOG.info("{} has a copy of the metadata", directory.path());
-            }
-        } catch (IOException e) {
-            // The next start wouldn't believe it. It isn't waited for, and this is tried again when it is in step once
-            // more.
-            directory.member = false;
-            directory.noteProblem(new IOException(live.path() + " can't note it: " + e.getMessage(), e));
-            directory.dismiss();
-        }
-    }
-
-    /** Goes on without a directory, once all others know it. */
-    private void drop(CopyDirectory directory, Throwable why) {
-        directory.noteProblem(why);
-        if (directory.member) {
-            directory.member = false;
-            try {
-                if (begun) {
-                    if (!new CopyQuorum(agreed, CopyDirectory.idsOf(members()), 0).allowsContinuing()) {
-                        directory.write(record(directory), true);
-                    }
-                    write();
-                    // One that is only slow lacks something from now on, and may be all that is left after a crash.
-                    directory.tell(record(directory));
-                }
-            } catch (IOException e) {
-                // The live directory fails as well, or too many are lost at once: nothing more may be acknowledged,
-                // and this one still has everything that was.
-                directory.member = true;
-                directory.copiers.values().forEach(GroupCopier::end);
-                LOG.error("cannot record that the copy in {} is lost, so no change is accepted", directory.path(), e);
-                return;
-            }
-        }
-        directory.dismiss();
+        membership.admit(directory);
     }
 
     /** All directories, the live one first. */
     public synchronized List<Status> status() {
-        List<Status> all = new ArrayList<>(List.of(new Status(live.path(), Role.LIVE, "")));
-        for (CopyDirectory other : others) {
-            all.add(new Status(
-                    other.path(), other.member ? Role.COPY : Role.BEHIND, other.member ? "" : other.problem));
-        }
-        return all;
+        return membership.status();
     }
 
     /**
@@ -528,19 +397,19 @@ public final class CopySet implements Closeable {
     boolean abandon() throws IOException {
         List<CopyDirectory> all;
         synchronized (this) {
-            if (!abandoned && others.stream().noneMatch(other -> other.member)) {
+            if (!membership.isAbandoned() && !membership.hasCopy()) {
                 return false;
             }
             completeWhenAbandoned = complete();
-            abandoned = true;
+            membership.abandon();
             groups.values().forEach(GroupCopies::abandon);
-            all = List.copyOf(others);
+            all = membership.others();
         }
         if (!all.stream().allMatch(CopyDirectory::endCopiers)) {
             return false;
         }
         synchronized (this) {
-            others.clear();
+            all.forEach(membership::remove);
         }
         for (CopyDirectory other : all) {
             other.lock.close();
@@ -550,9 +419,7 @@ public final class CopySet implements Closeable {
 
     /** The directories that have every acknowledged entry, also after the set was closed or abandoned. */
     public synchronized CompleteCopies complete() {
-        return completeWhenAbandoned != null
-                ? completeWhenAbandoned
-                : new CompleteCopies(status(), record(live), agreed);
+        return completeWhenAbandoned != null ? completeWhenAbandoned : membership.complete();
     }
 
     /** Names the directories that the next start should not need. They stay members until the set is closed. */
@@ -561,13 +428,7 @@ public final class CopySet implements Closeable {
     }
 
     boolean isAbandoned() {
-        return abandoned;
-    }
-
-    private void requireInUse() throws IOException {
-        if (abandoned) {
-            throw new IOException("the metadata in " + live.path() + " are no longer in use");
-        }
+        return membership.isAbandoned();
     }
 
     /** Ends the copies; call when the groups are closed, so that they have everything. */
@@ -575,11 +436,9 @@ public final class CopySet implements Closeable {
     public void close() throws IOException {
         List<CopyDirectory> all;
         synchronized (this) {
-            all = new ArrayList<>(others);
-            if (begun && !abandoned) {
-                CopyQuorum.release(members(), leaving, generation);
-                leaving = Set.of();
-            }
+            all = membership.others();
+            membership.release(leaving);
+            leaving = Set.of();
         }
         for (CopyDirectory other : all) {
             if (other.endCopiers()) {
