@@ -98,8 +98,9 @@ record Failover(String failed, CompleteCopies complete, DiskReturns returns, Lis
             throw new StartException("no directory of the store is mounted");
         }
         if (!complete.allowsContinuing(directories.quorum())) {
-            directories.requireQuorum(false);
+            directories.requirePresent(false);
         }
+        directories.requireWritable(false);
         directories.passOver(failed);
     }
 

@@ -8,6 +8,7 @@ import io.coffer.common.io.IsolatedCalls;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.consensus.CopyChoice;
 import io.coffer.metaserver.consensus.CopyQuorum;
+import io.coffer.metaserver.consensus.UnwritableCopies;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,7 +59,8 @@ final class StoreDirectories {
     /** Which of them have all metadata; null in a new store. */
     private @Nullable CopyChoice choice;
 
-    private final CopyQuorum quorum;
+    /** The subdirectories {@code meta} that count for a start, including those whose identity is damaged. */
+    private final List<FileSystem> counted;
 
     private StoreDirectories(
             List<StoreDirectory> all,
@@ -66,8 +68,8 @@ final class StoreDirectories {
             Map<FileSystem, StoreDirectory> holders,
             @Nullable ClusterId cluster,
             @Nullable CopyChoice choice,
-            CopyQuorum quorum) {
-        this.quorum = quorum;
+            List<FileSystem> counted) {
+        this.counted = counted;
         this.all = new CopyOnWriteArrayList<>(all);
         this.halfFounded = halfFounded;
         this.holders = holders;
@@ -106,7 +108,7 @@ final class StoreDirectories {
             throw unreadable;
         }
         if (used.isEmpty()) {
-            return new StoreDirectories(all, halfFounded, Map.of(), null, null, new CopyQuorum(Set.of(), Set.of(), 0));
+            return new StoreDirectories(all, halfFounded, Map.of(), null, null, List.of());
         }
         Map<FileSystem, StartException> damaged = new LinkedHashMap<>();
         Map<FileSystem, StoreDirectory> holders = holders(used, damaged);
@@ -124,12 +126,7 @@ final class StoreDirectories {
             both.addAll(damaged.keySet());
             requireAnotherCopy(both, damaged, cluster);
             StoreDirectories directories = new StoreDirectories(
-                    all,
-                    halfFounded,
-                    holders,
-                    cluster,
-                    CopyChoice.among(holders.keySet(), cluster),
-                    CopyQuorum.among(both, cluster));
+                    all, halfFounded, holders, cluster, CopyChoice.among(holders.keySet(), cluster), both);
             all.stream()
                     .filter(directory -> !used.contains(directory) && !halfFounded.contains(directory))
                     .forEach(directories.unseen::add);
@@ -207,15 +204,21 @@ final class StoreDirectories {
     }
 
     CopyQuorum quorum() {
-        return quorum;
+        return cluster == null ? new CopyQuorum(Set.of(), Set.of(), 0) : CopyQuorum.among(counted, cluster);
     }
 
     /**
-     * Refuses a start if the store may have continued on directories that are absent now.
+     * Refuses a start if the store may have continued on directories that are absent now, or cannot continue safely with those that take writes.
      *
      * @param accepted whether the operator gives those up
      */
     void requireQuorum(boolean accepted) throws StartException {
+        requirePresent(accepted);
+        requireWritable(accepted);
+    }
+
+    void requirePresent(boolean accepted) throws StartException {
+        CopyQuorum quorum = quorum();
         if (quorum.allowsStart()) {
             return;
         }
@@ -232,6 +235,29 @@ final class StoreDirectories {
                             + " run the command once with --accept-older-metadata, which gives up any changes that only they have");
         }
         LOG.warn("{}, which is accepted: any changes that only the others have are lost", found);
+    }
+
+    /** Refuses a start if the directories that cannot be told of it would be enough for a later start with outdated metadata. */
+    void requireWritable(boolean accepted) throws StartException {
+        List<FileSystem> unwritable = cluster == null ? List.of() : UnwritableCopies.preventingStart(counted, cluster);
+        if (unwritable.isEmpty()) {
+            return;
+        }
+        String found =
+                "fewer than half of the directories with the store's metadata take writes (read-only or failing: %s)"
+                        .formatted(unwritable.stream().map(CopyChoice::pathOf).collect(Collectors.joining(", ")));
+        if (!accepted) {
+            throw new StartException(
+                    found + ", and the others would not learn that they are outdated: repair and mount their drives."
+                            + " If they are permanently lost, run the command once with --accept-older-metadata, and then remove or erase them");
+        }
+        LOG.warn(
+                "{}, which is accepted: remove or erase the others, because a start from them would serve outdated metadata",
+                found);
+        unwritable.stream()
+                .filter(holders::containsKey)
+                .map(holders::get)
+                .forEach(directory -> passOver(directory.path()));
     }
 
     /** Whether the store is founded now. */

@@ -127,6 +127,13 @@ class StoreDirectoriesTest {
             a member and one that is being filled    | a 2 ab, c 2 ab           | false
             half of four                             | a 1 abcd, b 1 abcd       | false
             three of five                            | a 1 abcde, b 1 abcde, c 1 abcde | true
+            one of two unwritable                    | a 1 ab, b 1 ab unwritable | true
+            one of three unwritable                  | a 1 abc, b 1 abc, c 1 abc unwritable | true
+            one of three unwritable and one absent   | a 1 abc, b 1 abc unwritable | false
+            two of three unwritable                  | a 1 abc, b 1 abc unwritable, c 1 abc unwritable | false
+            two of four unwritable                   | a 1 abcd, b 1 abcd, c 1 abcd unwritable, d 1 abcd unwritable | true
+            unwritable and dropped one by one        | a 3 a, b 2 ab unwritable, c 1 abc unwritable | true
+            unwritable and without the last record   | a 2 ab, b 1 abc unwritable | false
             """)
     void aStartNeedsMoreThanHalfOfTheLastMembers(String name, String records, boolean starts) throws Exception {
         foundWithCopy();
@@ -143,6 +150,10 @@ class StoreDirectoriesTest {
                     parts[2].chars().mapToObj(id -> new UUID(0, id).toString()).collect(Collectors.joining(" "));
             writeRecord(parts[0], new UUID(0, parts[0].charAt(0)), Integer.parseInt(parts[1]), members);
             present.add(parts[0]);
+            if (record.endsWith("unwritable")) {
+                // Permissions would not stop root.
+                Files.createDirectories(temp.resolve(parts[0]).resolve("meta/probe.tmp/obstacle"));
+            }
         }
         StoreDirectories directories = look(present.toArray(String[]::new));
 

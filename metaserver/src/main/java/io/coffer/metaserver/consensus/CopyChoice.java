@@ -211,7 +211,7 @@ public record CopyChoice(List<FileSystem> complete, List<FileSystem> following, 
         return Optional.of(new CopyChoice(left, following, more));
     }
 
-    static String pathOf(FileSystem directory) {
+    public static String pathOf(FileSystem directory) {
         return directory.realPath("").orElse("a directory");
     }
 }

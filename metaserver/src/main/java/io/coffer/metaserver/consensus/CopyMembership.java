@@ -4,6 +4,7 @@ import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -32,6 +33,9 @@ final class CopyMembership {
 
     /** Whether the groups are open, and the other directories know who is a member now. */
     private boolean begun;
+
+    /** The members that were lost while the groups were opened, and have not been told. */
+    private final List<CopyDirectory> unaware = new ArrayList<>();
 
     private volatile boolean abandoned;
 
@@ -72,10 +76,32 @@ final class CopyMembership {
 
     /** Writes the first record of this start. */
     void begin() throws IOException {
+        tellUnaware();
         begun = true;
         // A directory that was always alone has no record.
         if (!others.isEmpty() || live.isThere()) {
             write();
+        }
+    }
+
+    /** Applies the rule of {@link #drop} to the members that were lost before the first record. */
+    private void tellUnaware() throws IOException {
+        Set<UUID> aware = new HashSet<>(CopyDirectory.idsOf(members()));
+        IOException failure = null;
+        for (CopyDirectory lost : unaware) {
+            if (new CopyQuorum(agreed, aware, 0).allowsContinuing()) {
+                return;
+            }
+            try {
+                lost.write(record(lost), true);
+                aware.add(lost.id);
+            } catch (IOException e) {
+                failure = new IOException(
+                        "cannot record that the copy in " + lost.path() + " is lost: " + e.getMessage(), e);
+            }
+        }
+        if (failure != null && !new CopyQuorum(agreed, aware, 0).allowsContinuing()) {
+            throw failure;
         }
     }
 
@@ -176,6 +202,8 @@ final class CopyMembership {
                     write();
                     // One that is only slow lacks something from now on, and may be all that is left after a crash.
                     directory.tell(record(directory));
+                } else {
+                    unaware.add(directory);
                 }
             } catch (IOException e) {
                 // The live directory fails as well, or too many are lost at once: nothing more may be acknowledged,

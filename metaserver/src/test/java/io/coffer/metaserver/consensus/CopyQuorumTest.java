@@ -6,6 +6,7 @@ import static io.coffer.metaserver.consensus.Groups.get;
 import static io.coffer.metaserver.consensus.Groups.propose;
 import static io.coffer.metaserver.consensus.Groups.put;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.Attempt;
@@ -76,6 +77,27 @@ final class CopyQuorumTest extends CopySetFixture {
         try (Running store = start(List.of("c"))) {
             assertThat(get(store.group(), "a")).isEqualTo("one");
         }
+    }
+
+    @Test
+    @Tag(Suite.CI)
+    void aStartFailsIfTooManyMembersStopTakingWritesWhileItOpensThem() throws Exception {
+        try (Running store = start(List.of("a", "b", "c"))) {
+            store.awaitCopies(2);
+        }
+        CopyChoice choice = new CopyChoice(List.of(directory("a"), directory("b")), List.of());
+        try (CopySet copies = CopySet.open(choice, Groups.SETTINGS)) {
+            directory("b")
+                    .inject(
+                            attempt -> attempt.is(Attempt.Operation.WRITE)
+                                    || attempt.path().startsWith(RaftNode.DIRECTORY),
+                            new Fault.InputOutputError());
+            assertThatThrownBy(() -> RaftNode.start(
+                                    copies, CLUSTER, Groups.SELF, Groups.SETTINGS, TextState::open, List.of())
+                            .close())
+                    .hasMessageContaining("cannot record that the copy in " + CopyChoice.pathOf(directory("b")));
+        }
+        assertThat(quorum("a").allowsStart()).isFalse();
     }
 
     /** The set writes its records under its own lock, so it finds all these directories failing or none. */
