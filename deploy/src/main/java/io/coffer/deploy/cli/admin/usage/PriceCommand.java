@@ -5,8 +5,10 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -23,6 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
         synopsisSubcommandLabel = "COMMAND")
 public final class PriceCommand extends Noun {
     private static final String FORCE = "Accept that the statements of past months change.";
+    private static final List<String> PRICES_OF_SIZES = List.of("storage", "bytesIn", "bytesOut");
+    private static final List<String> PRICES =
+            List.of("storage", "reads", "writes", "lists", "deletes", "bytesIn", "bytesOut");
 
     /** The fields of a price list. */
     static final class PriceOptions {
@@ -132,6 +137,7 @@ public final class PriceCommand extends Noun {
                     + " yet, so give all prices and a currency, such as --currency EUR");
         }
         JsonNode before = applying == null ? JsonMapper.shared().missingNode() : applying.getValue();
+        requireNoReinterpretation(before, options);
         before.forEachEntry(list::putIfAbsent);
         list.remove("from");
         list.put("policies", changed(before.path("policies"), options.policies));
@@ -143,6 +149,34 @@ public final class PriceCommand extends Noun {
                     + ".");
         }
         return 0;
+    }
+
+    /** A kept number would be another price in another currency or unit. */
+    private void requireNoReinterpretation(JsonNode before, PriceOptions options) {
+        boolean otherCurrency = differs(before.path("currency"), options.currency);
+        if (!otherCurrency && !differs(before.path("unit"), options.unit)) {
+            return;
+        }
+        List<String> missing = new ArrayList<>();
+        for (String price : otherCurrency ? PRICES : PRICES_OF_SIZES) {
+            if (before.path(price).asString("").matches(".*[1-9].*")
+                    && !options.fields().containsKey(price)) {
+                missing.add("--" + price.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
+            }
+        }
+        for (String policy : before.path("policies").propertyNames()) {
+            if (options.policies.keySet().stream().noneMatch(policy::equalsIgnoreCase)) {
+                missing.add("--policy " + policy + "=PRICE");
+            }
+        }
+        if (!missing.isEmpty()) {
+            throw misuse(
+                    "Prices are not converted to another currency or unit, so also give " + String.join(", ", missing));
+        }
+    }
+
+    private static boolean differs(JsonNode before, String given) {
+        return !given.isEmpty() && !given.strip().equalsIgnoreCase(before.asString(""));
     }
 
     private NavigableMap<String, JsonNode> listsByMonth() throws AdminFailure {

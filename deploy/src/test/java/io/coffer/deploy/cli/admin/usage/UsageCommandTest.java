@@ -54,6 +54,27 @@ final class UsageCommandTest extends AdminCommandFixture {
         assertThat(requests).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --unit=TB --storage=20                                     | --bytes-out, --policy cold=PRICE
+            --currency=USD --policy=Cold=default                       | --storage, --reads, --bytes-out
+            --unit=TB --storage=20 --bytes-out=0 --policy=cold=10      |
+            --unit=gib --currency=eur --writes=1                       |
+            """)
+    void anotherUnitOrCurrencyNeedsThePricesThatItWouldChange(String options, @Nullable String missing) {
+        answers.put("GET /v1/prices", """
+                {"items":[{"from":"2030-01","currency":"EUR","unit":"GiB","storage":"0.02","reads":"0.001","writes":"0",
+                 "bytesIn":"0.00","bytesOut":"0.01","policies":{"cold":"0.01"}}]}""");
+
+        int exit = run(("price set --from=2030-02 " + options).split(" ", -1));
+
+        assertThat(exit).isEqualTo(missing == null ? 0 : 2);
+        assertThat(requests).hasSize(missing == null ? 2 : 1);
+        if (missing != null) {
+            assertThat(err.toString()).contains("so also give " + missing + "\n");
+        }
+    }
+
     @Test
     void settingPricesNamesAMissingCurrencyAndALaterList() {
         answers.put("GET /v1/prices", "{\"items\":[{\"from\":\"2030-03\",\"currency\":\"EUR\"}]}");
