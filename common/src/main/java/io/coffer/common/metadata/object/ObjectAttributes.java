@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ public record ObjectAttributes(
 
     /** The user metadata in which rclone and Swift's clients keep the time of a file, as seconds since 1970 with an optional fraction. */
     public static final String FILE_TIME = "mtime";
+
+    /** The user metadata in which clients keep the time and the MD5 of a file. Replicated rules depend on this set. */
+    private static final Set<String> ABOUT_BYTES = Set.of(FILE_TIME, "md5chksum", "s3cmd-attrs");
 
     public ObjectAttributes {
         headers = Map.copyOf(headers);
@@ -63,6 +67,13 @@ public record ObjectAttributes(
     public ObjectAttributes withFileTime(long seconds) {
         Map<String, String> now = new HashMap<>(userMetadata);
         now.put(FILE_TIME, Long.toString(seconds));
+        return new ObjectAttributes(headers, now, tags, lock, acl, encryption);
+    }
+
+    /** Drops the user metadata that would be false after a change of the bytes. */
+    public ObjectAttributes forOtherBytes() {
+        Map<String, String> now = new HashMap<>(userMetadata);
+        now.keySet().removeAll(ABOUT_BYTES);
         return new ObjectAttributes(headers, now, tags, lock, acl, encryption);
     }
 

@@ -4,18 +4,21 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.checksum.CrcCombine;
 import io.coffer.common.checksum.Md5;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand.AppendObject;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
@@ -60,7 +63,7 @@ final class AppendRules {
         Content.Runs added = (Content.Runs) contents.take(scope, c.payload(), c.size(), false);
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         StoredVersion version = versions.dated(
-                current == null ? first(scope, versions, c, added) : longer(scope, versions, c, current, added));
+                current == null ? first(scope, versions, c, added) : longer(tx, scope, versions, c, current, added));
         versions.addAppended(version);
         versions.nameHeir(c.key(), version.id());
         return new CompleteReply(
@@ -88,7 +91,12 @@ final class AppendRules {
     }
 
     private StoredVersion longer(
-            PartitionScope scope, KeyVersions versions, AppendObject c, StoredVersion current, Content.Runs added)
+            Transaction tx,
+            PartitionScope scope,
+            KeyVersions versions,
+            AppendObject c,
+            StoredVersion current,
+            Content.Runs added)
             throws RefusedException {
         requireFitting(c, current);
         AppendObject.Gathered gathered = c.gathered();
@@ -107,6 +115,9 @@ final class AppendRules {
         if (c.size() > StateLimits.MAX_OBJECT_BYTES - current.size()) {
             throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
         }
+        ObjectAttributes kept = ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6)
+                ? current.attributes().forOtherBytes()
+                : current.attributes();
         return new StoredVersion(
                 versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
@@ -116,8 +127,7 @@ final class AppendRules {
                 current.size() + c.size(),
                 0,
                 joined(current.checksum(), c.checksums(), c.size()),
-                LockRules.ofNew(
-                        scope, current.attributes().withLock(c.attributes().lock())),
+                LockRules.ofNew(scope, kept.withLock(c.attributes().lock())),
                 copy == null
                         ? ChainRules.append(scope, current, added, parts)
                         : ChainRules.join(scope, copy, added, parts));

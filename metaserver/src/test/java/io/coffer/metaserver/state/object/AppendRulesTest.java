@@ -5,6 +5,7 @@ import static io.coffer.metaserver.machine.TestGroup.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.io.MemoryTempDirFactory;
@@ -15,6 +16,7 @@ import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -101,6 +103,19 @@ class AppendRulesTest {
     private List<ExtentSlice> reclaimed() throws RefusedException {
         group.releaseAll();
         return group.due();
+    }
+
+    @Test
+    void fromVersion9AnAppendDropsTheMetadataThatDescribeTheFormerBytes() throws RefusedException {
+        Map<String, String> given = Map.of("case", "4711", "mtime", "1", "md5chksum", "a", "s3cmd-attrs", "md5:a");
+        Payload first = new Payload.Inline(StandardCharsets.US_ASCII.encode("a"));
+        group.tell(append("k", 1, first, new ObjectAttributes(Map.of(), given), OFF, -1));
+        group.tell(append("k", "b", OFF));
+        assertThat(group.get("k").version().attributes().userMetadata()).isEqualTo(given);
+
+        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_6));
+        group.tell(append("k", "c", OFF));
+        assertThat(group.get("k").version().attributes().userMetadata()).isEqualTo(Map.of("case", "4711"));
     }
 
     @Test

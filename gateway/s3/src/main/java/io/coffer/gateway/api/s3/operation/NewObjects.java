@@ -47,9 +47,6 @@ public record NewObjects(
         NewObjectClasses classes,
         ObjectLookup lookup,
         AccessCheck access) {
-    /** The user metadata in which clients keep the time and the MD5 of a file. They would be false after a change of its bytes. */
-    private static final Set<String> ABOUT_BYTES = Set.of(ObjectAttributes.FILE_TIME, "md5chksum", "s3cmd-attrs");
-
     /** @param given the attributes in the request's headers */
     public NewObject of(Request request, Bucket bucket, ObjectAttributes given, WriteCondition condition)
             throws RequestException {
@@ -162,7 +159,7 @@ public record NewObjects(
     /** The headers and the user metadata of the former object, with the request's lock and user metadata. */
     private ObjectAttributes continued(Request request, Bucket bucket, ObjectAttributes former, ObjectAttributes given)
             throws RequestException {
-        Map<String, String> metadata = lastingMetadata(former);
+        Map<String, String> metadata = new HashMap<>(lastingMetadata(former));
         metadata.putAll(given.userMetadata());
         UserMetadata.checkSize(metadata);
         Map<String, String> headers = lastingHeaders(former);
@@ -180,9 +177,7 @@ public record NewObjects(
     }
 
     private static Map<String, String> lastingMetadata(ObjectAttributes attributes) {
-        Map<String, String> metadata = new HashMap<>(attributes.userMetadata());
-        metadata.keySet().removeAll(ABOUT_BYTES);
-        return metadata;
+        return attributes.forOtherBytes().userMetadata();
     }
 
     private static Map<String, String> lastingHeaders(ObjectAttributes attributes) {
