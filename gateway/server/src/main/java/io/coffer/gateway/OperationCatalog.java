@@ -244,7 +244,8 @@ public final class OperationCatalog {
                 new SearchObjects(buckets, parts.searches(), parts.access()),
                 "Coffer: [finds objects](../use/search.md) by tags, metadata, size, date and name");
         minio = new MinioReplicas(objects, buckets, described, parts.access());
-        for (Operation tags : new ResourceTags(buckets, parts.documents(), parts.buckets()).operations()) {
+        for (Operation tags :
+                new ResourceTags(buckets, parts.documents(), parts.buckets(), parts.access()).operations()) {
             extend(tags, "Amazon's [S3 Control](dialects.md#other-apis), for the tags of buckets");
         }
 

@@ -95,7 +95,8 @@ final class Destinations {
         List<String> fields =
                 asked.fields().stream().map(InventoryConfiguration.Field::label).toList();
         parts.access()
-                .require(new AccessQuestion(request, Set.of(CONFIGURE), bucket, source, null, null, null, fields));
+                .require(new AccessQuestion(
+                        request, Set.of(CONFIGURE), bucket, source, null, null, null, fields, Map.of()));
         String action = listAction(asked);
         Request listing = request.standingFor(
                 List.of(new QueryParameters.Parameter("prefix", asked.listedPrefix())), Headers.EMPTY);

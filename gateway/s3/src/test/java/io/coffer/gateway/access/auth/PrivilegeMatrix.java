@@ -307,7 +307,7 @@ public final class PrivilegeMatrix {
     private boolean isOfObject() {
         // A form names its key in its body.
         boolean form = spec.name().equals("PostObject");
-        return spec.route().kind() == Route.Kind.OBJECT || form || spec.decidesItself();
+        return spec.route().kind() == Route.Kind.OBJECT || form || spec.name().equals("DeleteObjects");
     }
 
     private @Nullable String policy(Rules rules, boolean onVersion) {

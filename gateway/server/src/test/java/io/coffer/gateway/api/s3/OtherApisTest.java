@@ -86,6 +86,34 @@ final class OtherApisTest {
         assertThat(answer.text()).contains("is not authorized to perform: s3:ListTagsForResource");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'ForAnyValue:StringEquals':{'aws:TagKeys':'payer'} | 403
+            'StringEquals':{'aws:RequestTag/payer':'other'}    | 204
+            """)
+    void conditionsSeeTheTagsOfEveryCall(String condition, int statusOfRemoval) {
+        MemoryGateways.Client ann = owner.newUser("ann");
+        owner.permit(
+                "users/ann",
+                "{'Effect':'Allow','Action':'s3:*','Resource':'*'},{'Effect':'Deny','Action':'s3:*','Resource':'*','Condition':{%s}}"
+                        .formatted(condition));
+        String adding = "<TagResourceRequest><Tags>%s</Tags></TagResourceRequest>";
+        String creating = "<CreateBucketConfiguration><Tags>%s</Tags></CreateBucketConfiguration>";
+        String denied = tag("a", "1") + tag("payer", "other");
+
+        assertRefused(403, "AccessDenied", ann.send("POST", TAGS, adding.formatted(denied), ACCOUNT, id));
+        assertThat(listed()).contains("<Tags/>");
+        assertThat(ann.send("PUT", "/second", creating.formatted(denied)).status())
+                .isEqualTo(403);
+        assertThat(ann.send("DELETE", TAGS + "?tagKeys=a&tagKeys=payer", "", ACCOUNT, id)
+                        .status())
+                .isEqualTo(statusOfRemoval);
+
+        ann.ok("POST", TAGS, adding.formatted(tag("a", "1")), ACCOUNT, id);
+        ann.ok("PUT", "/second", creating.formatted(tag("a", "1")));
+        ann.ok("DELETE", TAGS + "?tagKeys=a", "", ACCOUNT, id);
+    }
+
     @Test
     void theAccountInTheHostNameIsNoBucket() throws RequestException {
         Request call = PipelineFixture.toSign("GET", TAGS, Headers.of("Host", id + ".s3.example.com", ACCOUNT, id));

@@ -166,6 +166,8 @@ final class RequestFacts implements PolicyFacts {
             case S3_REQUEST_OBJECT_TAG -> requestTags().get(key.parameter());
             case S3_REQUEST_OBJECT_TAG_KEYS ->
                 requestTags().keySet().stream().findFirst().orElse(null);
+            case AWS_REQUEST_TAG -> question.bucketTags().get(key.parameter());
+            case AWS_TAG_KEYS -> bucketTagKeys().stream().findFirst().orElse(null);
             case S3_LOCK_MODE -> lockMode();
             case S3_LOCK_UNTIL ->
                 lockEnd() == 0 ? null : Instant.ofEpochMilli(lockEnd()).toString();
@@ -203,6 +205,9 @@ final class RequestFacts implements PolicyFacts {
     public List<String> values(ConditionKey key) throws RequestException {
         if (key.name() == ConditionKey.Name.S3_REQUEST_OBJECT_TAG_KEYS) {
             return List.copyOf(requestTags().keySet());
+        }
+        if (key.name() == ConditionKey.Name.AWS_TAG_KEYS) {
+            return bucketTagKeys();
         }
         if (key.name() == ConditionKey.Name.S3_INVENTORY_FIELDS) {
             return question.inventoryFields();
@@ -374,6 +379,12 @@ final class RequestFacts implements PolicyFacts {
         } catch (RequestException e) {
             return Map.of();
         }
+    }
+
+    private List<String> bucketTagKeys() {
+        return action.equals("s3:UntagResource")
+                ? request.query().all("tagKeys")
+                : List.copyOf(question.bucketTags().keySet());
     }
 
     private @Nullable String lockMode() {

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param change the change that the request's body asks for, or null
  * @param created the location of the bucket that the request creates, or null
  * @param inventoryFields the optional fields of the inventory that the request configures
+ * @param bucketTags the tags that the request sets on a bucket
  */
 public record AccessQuestion(
         Request request,
@@ -27,7 +29,8 @@ public record AccessQuestion(
         @Nullable String versionId,
         @Nullable VersionChange change,
         @Nullable NewBucket created,
-        List<String> inventoryFields) {
+        List<String> inventoryFields,
+        Map<String, String> bucketTags) {
     /** @param constraint the LocationConstraint as the client wrote it; empty for none */
     public record NewBucket(String constraint, String region) {}
 
@@ -35,7 +38,7 @@ public record AccessQuestion(
         actions = Set.copyOf(actions);
     }
 
-    /** Describes a request that configures no inventory. */
+    /** Describes a request that configures no inventory and sets no tags of a bucket. */
     public AccessQuestion(
             Request request,
             Set<String> actions,
@@ -44,7 +47,7 @@ public record AccessQuestion(
             @Nullable String versionId,
             @Nullable VersionChange change,
             @Nullable NewBucket created) {
-        this(request, actions, resource, bucket, versionId, change, created, List.of());
+        this(request, actions, resource, bucket, versionId, change, created, List.of(), Map.of());
     }
 
     /** Describes a request that creates no bucket. */
@@ -75,6 +78,11 @@ public record AccessQuestion(
     /** The key of an object; null for a bucket and the service. */
     public @Nullable String key() {
         return resource instanceof Target.ObjectTarget(String _, String key) ? key : null;
+    }
+
+    public AccessQuestion withBucketTags(Map<String, String> tags) {
+        return new AccessQuestion(
+                request, actions, resource, bucket, versionId, change, created, inventoryFields, tags);
     }
 
     /** The same request, asked about other actions on something else in the bucket. */

@@ -23,6 +23,7 @@ import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.acl.AclMode;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.header.UnofferedHeaders;
 import io.coffer.gateway.core.host.Regions;
 import io.coffer.gateway.core.http.Headers;
@@ -108,9 +109,10 @@ public final class CreateBucket implements Operation {
         BucketLocation location =
                 BucketLocation.of(request.headers(), constraint, request.hostMatch(), regions, protections);
         AccessQuestion.NewBucket created = new AccessQuestion.NewBucket(constraint, location.region());
-        access.require(new AccessQuestion(request, actions(request), request.target(), null, null, null, created));
+        access.require(new AccessQuestion(request, actions(request), request.target(), null, null, null, created)
+                .withBucketTags(asked.tags().tags()));
         if (!asked.tags().tags().isEmpty()) {
-            requireTagging(request, created);
+            requireTagging(request, created, asked.tags());
         }
         if (!owner.account().root() || !owner.rights().isRoot()) {
             location.requireOffered(protections);
@@ -193,10 +195,12 @@ public final class CreateBucket implements Operation {
         return actions;
     }
 
-    private void requireTagging(Request request, AccessQuestion.NewBucket created) throws RequestException {
+    private void requireTagging(Request request, AccessQuestion.NewBucket created, TagSet tags)
+            throws RequestException {
         String action = "s3:TagResource";
         try {
-            access.require(new AccessQuestion(request, Set.of(action), request.target(), null, null, null, created));
+            access.require(new AccessQuestion(request, Set.of(action), request.target(), null, null, null, created)
+                    .withBucketTags(tags.tags()));
         } catch (RequestException e) {
             throw e.error() == RequestError.ACCESS_DENIED
                     ? new RequestException(e.error(), ResourceTags.notAuthorized(action)).because(e.why())

@@ -2,6 +2,8 @@ package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
@@ -36,8 +38,10 @@ public final class ResourceTags {
     private final Buckets buckets;
     private final BucketService changes;
     private final TaggingCodec stored;
+    private final AccessCheck access;
 
-    public ResourceTags(Buckets buckets, BucketDocuments documents, BucketService changes) {
+    public ResourceTags(Buckets buckets, BucketDocuments documents, BucketService changes, AccessCheck access) {
+        this.access = access;
         this.buckets = buckets;
         this.changes = changes;
         this.stored = new TaggingCodec(documents, changes);
@@ -56,7 +60,13 @@ public final class ResourceTags {
     }
 
     private Operation operation(String name, String method, BodyPolicy body, ConfigurationOperation.Work work) {
-        OperationSpec spec = new OperationSpec(name, Route.of(method, Route.Kind.CONTROL), Set.of("s3:" + name), body);
+        // Policies may examine the tags in a body, so such a call is authorised after it is read.
+        OperationSpec spec = new OperationSpec(
+                name,
+                Route.of(method, Route.Kind.CONTROL),
+                Set.of("s3:" + name),
+                body,
+                body instanceof BodyPolicy.Document);
         return new ConfigurationOperation(spec, buckets, (bucket, request) -> {
             if (!bucket.owner().value().equals(request.headers().first(ACCOUNT))) {
                 throw new RequestException(RequestError.ACCESS_DENIED)
@@ -73,6 +83,9 @@ public final class ResourceTags {
 
     private S3Response tag(Bucket bucket, Request request) throws RequestException, IOException {
         Tagging added = Tagging.parseControl(Documents.readRequired(request));
+        access.require(new AccessQuestion(request, Set.of("s3:TagResource"), request.target(), bucket, null)
+                .withBucketTags(added.tags().tags()));
+        request.notes().chargeDeferred();
         return change(bucket, tags -> tags.putAll(added.tags().tags()));
     }
 
