@@ -116,7 +116,7 @@ export const de: typeof en = {
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
     SHARED_ADDRESS_UNHELD: "Gemeinsame Adresse auf keinem Host aktiv",
     SHARED_ADDRESS_CONFLICT: "Gemeinsame Adresse auf mehreren Hosts aktiv",
-    REPLICATION_LEAVES_SITES: "Objekte verlassen ihre Standorte",
+    REPLICATION_LEAVES_SITES: "Replikation wartet auf eine Erlaubnis",
     LOCKED_VERSIONS_EXPOSED: "Gesperrte Versionen im Tier ungeschützt",
     QUOTA_NEARLY_FULL: "Kontingent fast voll",
     CLOCK_JUMPED: "Uhr ist vorgesprungen",

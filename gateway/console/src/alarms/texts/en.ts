@@ -108,7 +108,7 @@ export const en = {
     ORPHANS_HELD: "Orphan chunks held",
     SHARED_ADDRESS_UNHELD: "Shared address without a holder",
     SHARED_ADDRESS_CONFLICT: "Shared address on several hosts",
-    REPLICATION_LEAVES_SITES: "Objects leave their sites",
+    REPLICATION_LEAVES_SITES: "Replication waits for an allowance",
     LOCKED_VERSIONS_EXPOSED: "Locked versions exposed in a tier",
     QUOTA_NEARLY_FULL: "Quota nearly full",
     CLOCK_JUMPED: "Clock has jumped ahead",

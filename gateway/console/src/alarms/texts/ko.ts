@@ -106,7 +106,7 @@ export const ko: typeof en = {
     ORPHANS_HELD: "고아 청크 보류 중",
     SHARED_ADDRESS_UNHELD: "공유 주소를 보유한 호스트 없음",
     SHARED_ADDRESS_CONFLICT: "여러 호스트가 공유 주소를 보유",
-    REPLICATION_LEAVES_SITES: "객체가 사이트를 벗어남",
+    REPLICATION_LEAVES_SITES: "복제가 허용을 기다리는 중",
     LOCKED_VERSIONS_EXPOSED: "계층에서 보호되지 않는 잠긴 버전",
     QUOTA_NEARLY_FULL: "할당량 거의 가득 참",
     CLOCK_JUMPED: "시계가 앞으로 건너뜀",

@@ -50,6 +50,7 @@ final class ChangedBehaviour {
         changes.ofTrustPolicies();
         changes.ofTrustedRanges();
         changes.ofReplication();
+        changes.ofResidency();
         return changes.notes;
     }
 
@@ -183,6 +184,13 @@ final class ChangedBehaviour {
                 foreign,
                 "encrypted and locked versions fail at a store that would keep them unprotected."
                         + " If their sources have such versions, check that %s can encrypt and lock them");
+    }
+
+    private void ofResidency() throws AdminFailure {
+        addNamed(
+                names("bucket", exit -> !exit.path("allowed").asBoolean(), "residency"),
+                "replication out of a bucket's sites waits until an operator allows it, as for the buckets %s."
+                        + " 'coffer admin residency list' names their destinations. Allow or stop each");
     }
 
     /** Returns one member of each affected item of a list route. */

@@ -32,7 +32,7 @@ public final class ResidencyCommand extends Noun {
         return change("allow", destination, bucket, sites);
     }
 
-    @Command(name = "revoke", description = "End an allowance. Existing rules go on, and raise an alarm.")
+    @Command(name = "revoke", description = "End an allowance. Its rules wait, and raise an alarm.")
     int revoke(
             @Parameters(paramLabel = "DESTINATION", description = DESTINATION) String destination,
             @Option(names = "--bucket", paramLabel = "BUCKET", defaultValue = "", description = BUCKET) String bucket,

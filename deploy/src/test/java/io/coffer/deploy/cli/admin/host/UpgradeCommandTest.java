@@ -25,6 +25,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/replication", items());
         answers.put("GET /v1/accounts", items());
         answers.put("GET /v1/config", items());
+        answers.put("GET /v1/residency", items());
     }
 
     @ParameterizedTest
@@ -119,6 +120,16 @@ final class UpgradeCommandTest extends AdminCommandFixture {
 
         assertThat(run("upgrade", "check")).isZero();
         assertThat(out.toString()).contains("fail at garage/c.", "check that cloud/b, garage/c can encrypt");
+    }
+
+    @Test
+    void theCheckNamesTheReplicationThatLacksAnAllowance() {
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
+        answers.put("GET /v1/residency", """
+                {"items":[{"bucket":"records","allowed":false},{"bucket":"photos","allowed":true}]}""");
+
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("as for the buckets records. ");
     }
 
     private static String items(String... names) {

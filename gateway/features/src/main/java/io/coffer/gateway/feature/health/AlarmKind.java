@@ -146,7 +146,7 @@ public enum AlarmKind {
      * lock](docs/reference/tiers-and-replication.md#a-new-lock-on-bytes-in-a-tier) has waited too long for its bytes.
      */
     LOCKED_VERSIONS_EXPOSED(Severity.WARNING),
-    /** Replication takes objects [out of the sites of their policy](docs/use/compliance.md#data-residency) without an operator's allowance. */
+    /** Replication waits for an operator's allowance to take objects [out of the sites of their policy](docs/use/compliance.md#data-residency). */
     REPLICATION_LEAVES_SITES(Severity.WARNING),
     /** The last [order of a certificate by ACME](docs/deploy/acme.md#when-an-order-fails) has failed. */
     CERTIFICATE_ORDER_FAILED(Severity.WARNING),

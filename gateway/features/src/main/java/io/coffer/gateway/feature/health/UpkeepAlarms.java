@@ -100,7 +100,7 @@ final class UpkeepAlarms {
             alarms.add(
                     AlarmKind.REPLICATION_LEAVES_SITES.of(
                             "replication rules",
-                            "Objects leave the sites of their protection policy without an operator's allowance: "
+                            "Replication waits for an operator's allowance to take objects out of their sites: "
                                     + String.join(", ", named)
                                     + (exits.size() > named.size()
                                             ? " and " + (exits.size() - named.size()) + " more."

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks whether the replication of a bucket to a destination still may go on. It knows both buckets as they were when it was made. The replication of a
- * pair never stops, because its other site has the same identities, policies and suspensions. Thread-safe.
+ * pair needs only an allowance to leave its sites, because its other site has the same identities, policies and suspensions. Thread-safe.
  *
  * @param local the destination if it is a bucket of this cluster. Another store decides about its writes itself
  */
@@ -44,6 +44,14 @@ record ReplicationRights(
 
     /** Throws a {@link WorkStop} unless some rule may send a version whose key and tags no policy names. */
     void requireAny() throws RequestException {
+        requirePermissions();
+        if (destination.rules().stream().anyMatch(ReplicationRule::enabled)) {
+            site.residency().requireStillAllowed(bucket, destination.bucket());
+        }
+    }
+
+    /** The same without the allowance to leave the bucket's sites, which a comparison does not need. */
+    void requirePermissions() throws RequestException {
         if (DestinationOwners.isOwnable(destination.bucket())
                 && destination.kind() != ReplicationDestination.Kind.WRITE_BACK) {
             site.owners().requireStillOpen(bucket.owner(), destination.bucket());

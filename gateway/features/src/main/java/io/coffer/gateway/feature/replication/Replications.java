@@ -402,7 +402,7 @@ public final class Replications implements Measured {
             Bucket bucket, ReplicationDestination destination, Comparison.Position from, boolean content)
             throws IOException, RequestException {
         Link link = Link.to(site, bucket, destination);
-        ReplicationRights.of(site, bucket, destination).requireAny();
+        ReplicationRights.of(site, bucket, destination).requirePermissions();
         Comparison comparison = new Comparison(site, bucket, destination, from, content);
         link.compare(comparison);
         return comparison;

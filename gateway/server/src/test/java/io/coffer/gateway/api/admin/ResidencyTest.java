@@ -101,7 +101,7 @@ final class ResidencyTest extends AdminFixture {
     }
 
     @Test
-    void anEarlierRuleGoesOnWithAnAlarmButCannotGrow() throws Exception {
+    void anEarlierRuleRaisesAnAlarmAndCannotGrow() throws Exception {
         convert("records", "replica-3");
         replicate("records", "anywhere", "2026/");
         convert("records", "bonn-oslo");

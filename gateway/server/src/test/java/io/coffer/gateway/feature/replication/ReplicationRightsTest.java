@@ -3,7 +3,12 @@ package io.coffer.gateway.feature.replication;
 import static io.coffer.gateway.MemoryGateways.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Sites;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Role;
@@ -26,6 +31,7 @@ import io.coffer.gateway.feature.replication.link.Link;
 import io.coffer.gateway.feature.replication.link.OwnSite;
 import io.coffer.gateway.feature.replication.transfer.Pace;
 import io.coffer.gateway.store.change.Turn;
+import io.coffer.gateway.store.residency.Allowance;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -124,6 +130,30 @@ class ReplicationRightsTest {
         assertThat(copies()).hasSize(written);
         assertThat(status().failure()).isEmpty();
         assertThat(status().isCurrent()).isTrue();
+    }
+
+    @Test
+    void aRuleWaitsWhileItMayNotLeaveTheSitesOfItsBucket() throws Exception {
+        ruleOf("ann");
+        write();
+        ProtectionScheme one = new ProtectionScheme.Replicated(1);
+        store.metadata.tell(new ProtectionCommand.CreatePolicy(
+                new ProtectionPolicy("home", one, one, 0, null, Sites.parse("bonn"))));
+        OwnSite site = replications.site();
+        Bucket source = store.metadata.bucket("source");
+        site.subscriptions().buckets().convert(source, "home");
+        assertWaits("residency allow copy --bucket source");
+
+        Allowance allowance = Allowance.of(Sites.parse("bonn"), source, new RemoteBucket("", "copy"));
+        site.residency().allow(allowance);
+        assertArrives();
+
+        site.residency().revoke(List.of(allowance));
+        owner.ok("DELETE", "/source/1", "");
+        takeTurn();
+        assertThat(status().failure()).contains("may not leave the sites");
+        assertThat(status().waiting()).isPositive();
+        owner.manage("POST", "buckets/source/replication/verify", Map.of());
     }
 
     @Test

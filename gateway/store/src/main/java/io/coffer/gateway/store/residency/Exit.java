@@ -11,4 +11,9 @@ public record Exit(Bucket source, Sites sites, RemoteBucket to) {
     boolean isAllowedBy(List<Allowance> all) {
         return all.contains(Allowance.of(sites, source, to)) || all.contains(Allowance.ofAll(sites, to.remote()));
     }
+
+    String allowingCommand() {
+        return "coffer admin residency allow "
+                + (to.isPaired() ? "pair --sites " + sites : to + " --bucket " + source.qualifiedName());
+    }
 }

@@ -12,6 +12,7 @@ import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Refuses the new rules that lead out of a bucket's sites, and finds the existing ones. A rule can become one at any time, as by a conversion of
+ * Refuses the new rules that lead out of a bucket's sites, and stops and finds the existing ones. A rule can become one at any time, as by a conversion of
  * either bucket, so only a survey finds them all. Thread-safe; blocks.
  */
 public final class Residency {
@@ -59,12 +60,20 @@ public final class Residency {
                 .flatMap(one -> one.rules().stream())
                 .toList();
         if (!rules.stream().allMatch(rule -> present.stream().anyMatch(old -> sendsNoMore(rule, old)))) {
-            String arguments =
-                    to.isPaired() ? "pair --sites " + exit.sites() : to + " --bucket " + source.qualifiedName();
             throw new RequestException(
                     RequestError.INVALID_REQUEST,
-                    "The bucket's protection policy keeps its objects in %s, and %s may store them elsewhere. An operator can allow that with 'coffer admin residency allow %s'."
-                            .formatted(exit.sites().inWords(), to, arguments));
+                    "The bucket's protection policy keeps its objects in %s, and %s may store them elsewhere. An operator can allow that with '%s'."
+                            .formatted(exit.sites().inWords(), to, exit.allowingCommand()));
+        }
+    }
+
+    /** Throws a {@link WorkStop} if the destination may store objects outside the bucket's sites, and no operator allows that now. */
+    public void requireStillAllowed(Bucket source, RemoteBucket to) throws RequestException {
+        Exit exit = exit(source, to).orElse(null);
+        if (exit != null && !exit.isAllowedBy(allowances())) {
+            throw WorkStop.because(
+                    "the objects may not leave the sites of their protection policy until an operator runs '"
+                            + exit.allowingCommand() + "'");
         }
     }
 

@@ -46,7 +46,7 @@ public final class ResidencyRoutes {
 
             String destination,
 
-            @Meaning("False for a rule that sends objects there although no operator has allowed it.")
+            @Meaning("False for a rule that waits because no operator has allowed it.")
             boolean allowed) {}
 
     private ResidencyRoutes(AdminParts parts, Remotes remotes, Residency residency) {
@@ -62,7 +62,7 @@ public final class ResidencyRoutes {
                                 "ListResidency",
                                 "GET residency",
                                 READ_ONLY,
-                                "Lists the rules that take objects out of their sites without an allowance, and then the allowances.")
+                                "Lists the rules that wait for an allowance to take objects out of their sites, and then the allowances.")
                         .lists(ListedExit.class, _ -> operations.list()),
                 route(
                                 "AllowLeavingSites",
@@ -75,7 +75,7 @@ public final class ResidencyRoutes {
                                 "RevokeLeavingSites",
                                 "POST residency/revoke",
                                 FULL,
-                                "Ends an allowance. Existing rules go on, and raise an alarm. 404 NoSuchAllowance.")
+                                "Ends an allowance. Its rules wait, and raise an alarm. 404 NoSuchAllowance.")
                         .body(ALLOWANCE)
                         .does(operations::revoke));
     }
