@@ -199,9 +199,11 @@ class OtherStoresIT {
         String source = versioned(store);
         String start = "replication start " + source + " " + direct(root) + "/";
         assertThat(command(store, 1, start + root.newBucket())).contains("must have versioning enabled");
-        String partly = root.newBucket();
-        Minio.mc(folder(), Map.of("m", root), "version enable m/" + partly + " --excluded-prefixes tmp/*");
-        assertThat(command(store, 1, start + partly)).contains("excludes prefixes");
+        for (String exclusion : List.of("--excluded-prefixes tmp/*", "--exclude-folders")) {
+            String partly = root.newBucket();
+            Minio.mc(folder(), Map.of("m", root), "version enable m/" + partly + " " + exclusion);
+            assertThat(command(store, 1, start + partly)).contains("excludes prefixes or folders");
+        }
 
         String copy = versioned(root);
         command(store, 0, start + copy);

@@ -72,7 +72,7 @@ public record ForeignBucket(RemoteClient client, String name) {
         return versioning(_ -> {});
     }
 
-    /** The same, but a versioning that excludes prefixes, as MinIO's can, counts as suspended. The SDK drops that element. */
+    /** The same, but a versioning that excludes prefixes or folders, as MinIO's can, counts as suspended. The SDK drops those elements. */
     Versioning versioningOfAllKeys() throws RemoteException {
         AtomicBoolean excludes = new AtomicBoolean();
         ExecutionInterceptor reader = new ExecutionInterceptor() {
@@ -82,7 +82,8 @@ public record ForeignBucket(RemoteClient client, String name) {
                 return answer.responseBody().map(body -> {
                     try (body) {
                         byte[] document = body.readNBytes(MAX_SETTING_BYTES);
-                        excludes.set(new String(document, StandardCharsets.UTF_8).contains("<ExcludedPrefixes>"));
+                        String text = new String(document, StandardCharsets.UTF_8);
+                        excludes.set(text.contains("<ExcludedPrefixes>") || text.contains("<ExcludeFolders>true"));
                         return new ByteArrayInputStream(document);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);

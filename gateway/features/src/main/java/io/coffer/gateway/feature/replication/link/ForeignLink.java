@@ -62,7 +62,7 @@ public final class ForeignLink implements Link {
         Versioning versioning = there.versioningOfAllKeys();
         if (versioning == Versioning.SUSPENDED && !isWriteBack()) {
             throw refusal(
-                    "the versioning of the destination is suspended or excludes prefixes, so a write could destroy a copy; enable it for all keys");
+                    "the versioning of the destination is suspended or excludes prefixes or folders, so a write could destroy a copy; enable it for all keys");
         }
         return versioning;
     }
