@@ -61,7 +61,7 @@ export const de: typeof en = {
     weakened:
       "Sehen Sie sich den Aufruf im Audit-Protokoll an. War er nicht beabsichtigt, machen Sie ihn rückgängig, und ersetzen Sie Schlüssel oder Passwort des Absenders.",
     workStopped:
-      "Stellen Sie das Recht wieder her, oder lassen Sie den Eigentümer des Buckets die Konfiguration neu speichern oder entfernen.",
+      "Beheben Sie die Ursache, oder lassen Sie den Eigentümer des Buckets die Konfiguration neu speichern oder entfernen.",
   },
   severities: { CRITICAL: "Kritisch", WARNING: "Warnung", NOTICE: "Hinweis" },
   kinds: {
@@ -112,7 +112,7 @@ export const de: typeof en = {
     RECOVERY_KEY_UNCONFIRMED: "Wiederherstellungsschlüssel nicht bestätigt",
     BACKUP_FAILED: "Sicherung fehlgeschlagen",
     EVENTS_SET_ASIDE: "Ereignisse zurückgestellt",
-    WORK_STOPPED: "Arbeit mangels Berechtigung angehalten",
+    WORK_STOPPED: "Arbeit angehalten",
     ORPHANS_HELD: "Verwaiste Chunks zurückgehalten",
     SHARED_ADDRESS_UNHELD: "Gemeinsame Adresse auf keinem Host aktiv",
     SHARED_ADDRESS_CONFLICT: "Gemeinsame Adresse auf mehreren Hosts aktiv",

@@ -53,7 +53,7 @@ export const en = {
     upgrade: "Finish the upgrade once all nodes run the new release.",
     weakened:
       "Look at the call in the audit log. If it was not intended, undo it, and replace the key or password of its sender.",
-    workStopped: "Restore the right, or ask the owner of the bucket to save the configuration again or to remove it.",
+    workStopped: "Remove the cause, or ask the owner of the bucket to save the configuration again or to remove it.",
   },
   severities: { CRITICAL: "Critical", WARNING: "Warning", NOTICE: "Notice" },
   kinds: {
@@ -104,7 +104,7 @@ export const en = {
     RECOVERY_KEY_UNCONFIRMED: "Recovery key not confirmed",
     BACKUP_FAILED: "Backup failed",
     EVENTS_SET_ASIDE: "Events set aside",
-    WORK_STOPPED: "Work stopped for lack of a right",
+    WORK_STOPPED: "Work stopped",
     ORPHANS_HELD: "Orphan chunks held",
     SHARED_ADDRESS_UNHELD: "Shared address without a holder",
     SHARED_ADDRESS_CONFLICT: "Shared address on several hosts",

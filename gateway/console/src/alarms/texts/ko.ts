@@ -51,7 +51,7 @@ export const ko: typeof en = {
       "중단된 노드와 디스크를 복구하세요. 검증하면 영향받은 객체가 나열됩니다. 디스크를 잃었다면 손실로 선언하고 하드웨어에서 볼륨을 포기하세요.",
     upgrade: "모든 노드가 새 릴리스를 실행하면 업그레이드를 완료하세요.",
     weakened: "감사 로그에서 호출을 확인하세요. 의도한 것이 아니면 되돌리고 요청자의 키나 비밀번호를 교체하세요.",
-    workStopped: "권한을 복원하거나 버킷 소유자에게 구성을 다시 저장하거나 제거하도록 요청하세요.",
+    workStopped: "원인을 해결하거나 버킷 소유자에게 구성을 다시 저장하거나 제거하도록 요청하세요.",
   },
   severities: { CRITICAL: "심각", WARNING: "경고", NOTICE: "참고" },
   kinds: {
@@ -102,7 +102,7 @@ export const ko: typeof en = {
     RECOVERY_KEY_UNCONFIRMED: "복구 키 미확인",
     BACKUP_FAILED: "백업 실패",
     EVENTS_SET_ASIDE: "이벤트 보류됨",
-    WORK_STOPPED: "권한이 없어 작업 중지됨",
+    WORK_STOPPED: "작업 중지됨",
     ORPHANS_HELD: "고아 청크 보류 중",
     SHARED_ADDRESS_UNHELD: "공유 주소를 보유한 호스트 없음",
     SHARED_ADDRESS_CONFLICT: "여러 호스트가 공유 주소를 보유",

@@ -148,7 +148,7 @@ public final class Job {
         return this;
     }
 
-    /** Reports the work that waits because it has lost a right, or the empty text. Any thread may ask, so the answer must be at hand. */
+    /** Reports the work that waits because it has lost a right or keeps failing, or the empty text. Any thread may ask, so the answer must be at hand. */
     @CanIgnoreReturnValue
     public Job stopping(Supplier<String> description) {
         stopped = description;

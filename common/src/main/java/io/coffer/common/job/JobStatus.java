@@ -6,7 +6,7 @@ package io.coffer.common.job;
  * @param lastRunMillis when its last step ended
  * @param lastError the last failure since the process started; empty if there was none
  * @param lateSeconds the time by which its oldest work is overdue
- * @param stopped describes the work that waits because it has lost a right; empty if there is none
+ * @param stopped describes the work that waits because it has lost a right or keeps failing; empty if there is none
  */
 public record JobStatus(
         JobKind kind,

@@ -76,7 +76,8 @@ public final class Scheduler implements Measured {
         };
     }
 
-    void measureLateness() throws InterruptedException {
+    /** Has each job measure its lateness now. A job of this scheduler does that regularly. */
+    public void measureLateness() throws InterruptedException {
         for (ScheduledJob job : all) {
             job.runner.measureLateness();
         }

@@ -155,9 +155,9 @@ public enum AlarmKind {
     /** [Events that a target always refuses](docs/reference/events-and-reports.md#events-that-a-target-always-refuses) wait to be resent or discarded. */
     EVENTS_SET_ASIDE(Severity.WARNING),
     /**
-     * [Work for a customer](docs/concepts/access.md#background-work) waits because it has lost a right, or a
-     * [pair](docs/operate/pair.md#what-follows) does not send the objects of a bucket. There is one alarm for each job and gateway, which names
-     * one of the buckets.
+     * [Work for a customer](docs/concepts/access.md#background-work) waits because it has lost a right, a replication, adoption or event
+     * delivery fails and is a minute overdue, or a [pair](docs/operate/pair.md#what-follows) does not send the objects of a bucket. There is one
+     * alarm for each job and gateway, which names one of the buckets.
      */
     WORK_STOPPED(Severity.WARNING),
     /** The last step of a [job](docs/reference/jobs.md) has failed. */

@@ -202,6 +202,7 @@ final class UpkeepAlarms {
         String command = switch (job.kind()) {
             case REPLICATION -> "replication status";
             case EVENT_DELIVERY -> "event backlog";
+            case ADOPTION -> "adopt status";
             case INVENTORY -> "inventory list";
             case PAIRING -> "pair status";
             default -> "";
@@ -221,7 +222,7 @@ final class UpkeepAlarms {
                                 job.stopped(),
                                 (job.kind() == JobKind.PAIRING
                                                 ? "Remove the cause, because these objects would be lost with this site."
-                                                : "Restore the right, or have the bucket's owner store the configuration again or remove it.")
+                                                : "Remove the cause, or have the bucket's owner store the configuration again or remove it.")
                                         + listOfStops(job))
                         .at(node));
             }

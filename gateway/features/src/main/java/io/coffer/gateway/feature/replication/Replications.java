@@ -41,6 +41,7 @@ import io.coffer.gateway.store.metadata.WorkAssignment;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -449,15 +450,15 @@ public final class Replications implements Measured {
             }
 
             @Override
-            public String stop(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer)
+            public String failure(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer)
                     throws RefusedException, RequestException {
                 ReplicationProgress progress = ReplicationProgress.decode(
                         logs.progress(group, bucket, consumer.cursor().consumer()));
                 return Stream.concat(
                                 Stream.of(consumer.cursor().failure()),
                                 progress.setAside().named().stream().map(SetAside.Failure::cause))
-                        .filter(WorkStop::isReason)
-                        .findFirst()
+                        .filter(failure -> !failure.isEmpty())
+                        .max(Comparator.comparing(WorkStop::isReason))
                         .orElse("");
             }
         };

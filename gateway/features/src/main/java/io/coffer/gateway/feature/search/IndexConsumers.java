@@ -56,7 +56,7 @@ record IndexConsumers(Searches searches, ChangeLogs logs, LongAdder steps) imple
     }
 
     @Override
-    public String stop(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer) throws RequestException {
+    public String failure(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer) throws RequestException {
         return stop(bucket);
     }
 

@@ -9,6 +9,8 @@ import io.coffer.common.cluster.Sites;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.metadata.change.ChangeLogsReply;
+import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Role;
@@ -34,6 +36,7 @@ import io.coffer.gateway.store.change.Turn;
 import io.coffer.gateway.store.residency.Allowance;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -154,6 +157,33 @@ class ReplicationRightsTest {
         assertThat(status().failure()).contains("may not leave the sites");
         assertThat(status().waiting()).isPositive();
         owner.manage("POST", "buckets/source/replication/verify", Map.of());
+    }
+
+    @Test
+    void theHealthLearnsOfASingleVersionThatIsRefused() throws Exception {
+        ruleOf("ann");
+        write();
+        ReplicationTurn.Links refusing = (_, _) -> (Link)
+                Proxy.newProxyInstance(Link.class.getClassLoader(), new Class<?>[] {Link.class}, (_, method, _) -> {
+                    if (method.getName().equals("send")) {
+                        throw new IOException("the copy would be unencrypted");
+                    }
+                    return new Link.Facts(0);
+                });
+        takeTurn(refusing);
+
+        Bucket source = store.metadata.bucket("source");
+        ChangeLogsReply.Consumer consumer = replications
+                .site()
+                .metadata()
+                .query(GroupId.ONLY_BUCKETS, new ChangeQuery.GetChangeLog(source.id()))
+                .logs()
+                .getFirst()
+                .consumers()
+                .getFirst();
+        assertThat(consumer.cursor().failure()).isEmpty();
+        assertThat(replications.consumers(refusing).failure(GroupId.ONLY_BUCKETS, source.id(), consumer))
+                .contains("unencrypted");
     }
 
     @Test

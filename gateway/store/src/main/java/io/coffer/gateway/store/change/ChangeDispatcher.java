@@ -62,8 +62,11 @@ public final class ChangeDispatcher {
 
     private static final int QUIET_POLLS_PER_IDLE = 10;
 
-    /** A job is late once a change has waited for longer. */
+    /** A job is late once a change has waited for longer. Work that fails then counts as stopped. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** It stands for the text of a failure, which may contain keys and addresses, because alarms are sent to other systems. */
+    private static final String FAILS = "It is overdue, and the last attempt has failed.";
 
     private final MetadataService metadata;
     private final ChangeLogs logs;
@@ -85,12 +88,10 @@ public final class ChangeDispatcher {
         long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis)
                 throws RefusedException, RequestException;
 
-        /** The reason why work of a consumer waits for a right; empty if none does. */
-        default String stop(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer)
+        /** The reason why work of a consumer fails, preferably a {@link WorkStop}; empty if none does. */
+        default String failure(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer)
                 throws RefusedException, RequestException {
-            return WorkStop.isReason(consumer.cursor().failure())
-                    ? consumer.cursor().failure()
-                    : "";
+            return consumer.cursor().failure();
         }
 
         /** Is called with each pass of the job. */
@@ -378,12 +379,15 @@ public final class ChangeDispatcher {
                 for (ChangeLogsReply.Log log : due) {
                     for (ChangeLogsReply.Consumer consumer : log.consumers()) {
                         if (consumers.includes(consumer.cursor().consumer())) {
-                            oldest = Math.min(oldest, consumers.oldestMillis(group, log.bucket(), consumer, now));
-                            String stop = consumer.cursor().dueMillis(consumer.isBehind()) == Long.MAX_VALUE
+                            long since = consumers.oldestMillis(group, log.bucket(), consumer, now);
+                            oldest = Math.min(oldest, since);
+                            String failure = consumer.cursor().dueMillis(consumer.isBehind()) == Long.MAX_VALUE
                                     ? ""
-                                    : consumers.stop(group, log.bucket(), consumer);
-                            if (!stop.isEmpty()) {
-                                stops.putIfAbsent(log.bucket(), stop);
+                                    : consumers.failure(group, log.bucket(), consumer);
+                            if (WorkStop.isReason(failure)) {
+                                stops.put(log.bucket(), failure);
+                            } else if (!failure.isEmpty() && since <= now - PATIENCE.toMillis()) {
+                                stops.putIfAbsent(log.bucket(), FAILS);
                             }
                         }
                     }

@@ -77,6 +77,7 @@ final class ChangeDispatcherTest {
         final JobKind kind;
         final AtomicInteger turns = new AtomicInteger();
         volatile Work work = _ -> {};
+        volatile long oldestMillis = Long.MAX_VALUE;
 
         Consumer(JobKind kind) {
             this.kind = kind;
@@ -99,7 +100,7 @@ final class ChangeDispatcherTest {
 
         @Override
         public long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis) {
-            return Long.MAX_VALUE;
+            return oldestMillis;
         }
 
         JobStatus status() {
@@ -163,6 +164,32 @@ final class ChangeDispatcherTest {
         events.work = turn ->
                 delivered.set(turn.isEarly() ? 0 : (int) turn.advance(1, "").position());
         until(() -> delivered.get() == 1);
+    }
+
+    private String measuredStop() throws InterruptedException {
+        scheduler.measureLateness();
+        return replication.status().stopped();
+    }
+
+    @Test
+    void workThatFailsAtItsTargetCountsAsStoppedWhileItIsOverdue() throws Exception {
+        long overdue = clock.millis() - Duration.ofSeconds(61).toMillis();
+        replication.work = turn -> turn.advance(0, "the key secret.txt is refused");
+        GroupId group = bucket.partitions().getFirst().group();
+        until(() -> logs.consumers(group, bucket.id()).stream()
+                .anyMatch(one -> one.cursor().failures() > 0));
+        assertThat(measuredStop()).isEmpty();
+
+        events.oldestMillis = overdue;
+        replication.oldestMillis = overdue;
+        until(() -> measuredStop()
+                .equals("The work for the bucket secret-plans waits. It is overdue, and the last attempt has failed."));
+        assertThat(events.status().stopped()).as("work that is only slow").isEmpty();
+
+        replication.work = _ -> {};
+        long holder = SELF.value().getLeastSignificantBits();
+        groups.tell(group, new ChangeCommand.AdvanceCursor(bucket.id(), replication.kind.label(), holder, 1, "", 0));
+        until(() -> measuredStop().isEmpty());
     }
 
     @Test

@@ -35,6 +35,7 @@ final class PhrasebookTest {
             "other alarm",
             "replication status",
             "event backlog",
+            "adopt status",
             "inventory list",
             "pair status",
             "device is in",
