@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -32,6 +34,9 @@ final class ChangedBehaviour {
     private static final List<String> TRUSTING = List.of(
             "node.trusted-networks", "s3.proxies", "s3.forwarded.from", "outbound.allowed-for-tenants", METRICS_FROM);
 
+    /** The address that the Helm chart gives a pod, which begins with the pod's name. */
+    private static final Pattern POD_ADDRESS = Pattern.compile("([^.]+)\\.[^.]+-peers\\.[^.]+\\.svc\\..*");
+
     private final AdminClient client;
     private final List<String> notes = new ArrayList<>();
 
@@ -48,7 +53,10 @@ final class ChangedBehaviour {
         changes.ofDelivery();
         changes.ofViews();
         changes.ofTrustPolicies();
-        changes.ofTrustedRanges();
+        JsonNode settings = client.get("config").path("items");
+        changes.ofTrustedRanges(settings);
+        changes.ofSwift(settings);
+        changes.ofPods();
         changes.ofReplication();
         changes.ofResidency();
         return changes.notes;
@@ -147,9 +155,9 @@ final class ChangedBehaviour {
         }
     }
 
-    private void ofTrustedRanges() throws AdminFailure {
+    private void ofTrustedRanges(JsonNode settings) {
         List<String> refused = new ArrayList<>();
-        for (JsonNode setting : client.get("config").path("items")) {
+        for (JsonNode setting : settings) {
             String key = setting.path("key").asString("");
             for (String range : setting.path("value").asString("").split(", ", -1)) {
                 boolean isPublished = key.equals(METRICS_FROM) && ConsoleSettings.EVERYBODY.contains(range);
@@ -163,6 +171,36 @@ final class ChangedBehaviour {
         addNamed(
                 refused,
                 "a host does not start with a trusted range that is wider than /8, or /32 for IPv6. Name your own networks in place of %s");
+    }
+
+    /** Only a look at every object would find the large ones. */
+    private void ofSwift(JsonNode settings) {
+        addNamed(
+                settings.valueStream()
+                        .filter(setting -> setting.path("key").asString("").equals("swift.address"))
+                        .map(setting -> setting.path("value").asString(""))
+                        .filter(address -> !address.isEmpty())
+                        .toList(),
+                "this store serves Swift at %s. Its segmented large objects are now refused to all other protocols, and to replication into another kind of store."
+                        + " If those need one, join it by copying it onto its own name with Swift");
+    }
+
+    /** The earlier Helm chart took a pod's name as its host, and the store does not know the machines. */
+    private void ofPods() throws AdminFailure {
+        boolean podsAreHosts = client.list(Map.of(), "nodes").valueStream().anyMatch(node -> {
+            Matcher pod = POD_ADDRESS.matcher(node.path("address").asString(""));
+            return pod.matches() && node.path("location").asString("").endsWith("/" + pod.group(1));
+        });
+        if (podsAreHosts) {
+            addNamed(
+                    names(
+                            "name",
+                            policy -> policy.path("across").asString("").equals("host"),
+                            "protection",
+                            "policies"),
+                    "the Helm chart counts all pods on one machine as one host, so the protection policies %s need as many machines as they needed pods."
+                            + " Check with 'kubectl get pods -o wide', and spread the pods first, or writes may fail");
+        }
     }
 
     private void ofReplication() throws AdminFailure {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class UpgradeCommandTest extends AdminCommandFixture {
@@ -26,6 +27,7 @@ final class UpgradeCommandTest extends AdminCommandFixture {
         answers.put("GET /v1/accounts", items());
         answers.put("GET /v1/config", items());
         answers.put("GET /v1/residency", items());
+        answers.put("GET /v1/nodes", items());
     }
 
     @ParameterizedTest
@@ -130,6 +132,35 @@ final class UpgradeCommandTest extends AdminCommandFixture {
 
         assertThat(run("upgrade", "check")).isZero();
         assertThat(out.toString()).contains("as for the buckets records. ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0.0.0.0:8080"})
+    void theCheckNamesLargeObjectsIfSwiftIsServed(String address) {
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
+        answers.put("GET /v1/config", "{\"items\":[{\"key\":\"swift.address\",\"value\":\"" + address + "\"}]}");
+
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString())
+                .contains(address.isEmpty() ? "nothing stands in the way" : "Swift at 0.0.0.0:8080. Its segmented");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "coffer-0.coffer-peers.store.svc.cluster.local:9200, coffer-0, policies wide need as many machines",
+        "coffer-0.coffer-peers.store.svc.cluster.local:9200, machine-1, nothing stands in the way",
+        "store-1.example.com:9200, store-1, nothing stands in the way"
+    })
+    void theCheckNamesThePoliciesAcrossHostsIfThoseArePods(String address, String host, String expected) {
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
+        answers.put(
+                "GET /v1/nodes",
+                "{\"items\":[{\"address\":\"%s\",\"location\":\"site/rack/%s\"}]}".formatted(address, host));
+        answers.put("GET /v1/protection/policies", """
+                {"items":[{"name":"wide","across":"host"},{"name":"narrow","across":"disk"}]}""");
+
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains(expected);
     }
 
     private static String items(String... names) {

@@ -7,9 +7,15 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.Wiring;
+import io.coffer.gateway.store.bucket.BucketService;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -91,6 +97,28 @@ final class AdminUpgradeTest extends AdminFixture {
         assertThat(ok("POST", "/v1/upgrade/finish", "")).as("again").isEqualTo(status);
         assertThat(ok("GET", "/v1/status", "").get("unfinishedUpgrade").asString())
                 .isEmpty();
+    }
+
+    @Test
+    void theCheckNamesTheBucketsWhosePoliciesNameADeletedUser() throws Exception {
+        ok("POST", "/v1/accounts/root/users", "{\"name\":\"ann\"}");
+        String policy =
+                "{'Statement':{'Effect':'Allow','Action':'s3:ListBucket','Resource':'arn:aws:s3:::for-%s','Principal':{'AWS':'arn:aws:iam::000000000001:user/%1$s'}}}";
+        for (String user : List.of("ann", "gone")) {
+            Bucket bucket = group.given().bucket("for-" + user, new AccountId("000000000001"));
+            Wiring.find(gateway, BucketService.class)
+                    .put(
+                            bucket,
+                            DocumentKind.POLICY,
+                            StandardCharsets.UTF_8.encode(policy.formatted(user).replace('\'', '"')));
+        }
+        cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.OWN);
+
+        assertThat(ok("GET", "/v1/upgrade/check", "").get("warnings").toString())
+                .contains("the buckets for-gone name a user");
+
+        ok("POST", "/v1/upgrade/finish", "");
+        assertThat(ok("GET", "/v1/upgrade/check", "").toString()).doesNotContain("for-gone");
     }
 
     @Test

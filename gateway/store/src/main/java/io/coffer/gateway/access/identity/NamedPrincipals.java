@@ -80,8 +80,24 @@ public final class NamedPrincipals {
 
     /** Ends all grants to names that nobody has. Releases before 0.6.0 left them behind with each deletion. */
     public void endUnheldGrants() throws RefusedException, RequestException {
+        pinEverywhere(unheldGrants());
+    }
+
+    /** The buckets whose policies name a user or role that does not exist. */
+    public List<String> bucketsWithUnheldNames() throws RefusedException, RequestException {
+        Plan plan = unheldGrants();
+        List<String> names = new ArrayList<>();
+        Pages.forEach(after -> buckets(null, after), bucket -> {
+            if (bucket.isLive() && !plan.of(principalsOf(bucket)).isEmpty()) {
+                names.add(bucket.qualifiedName());
+            }
+        });
+        return names;
+    }
+
+    private Plan unheldGrants() {
         KnownAccounts accounts = new KnownAccounts(metadata);
-        pinEverywhere(principals -> {
+        return principals -> {
             List<Pinning> unheld = new ArrayList<>();
             for (PrincipalName name : principals) {
                 Optional<Pinning> pinning = Pinning.toNobody(name);
@@ -90,7 +106,7 @@ public final class NamedPrincipals {
                 }
             }
             return unheld;
-        });
+        };
     }
 
     private static boolean isPrincipal(Entity entity) {
@@ -104,23 +120,23 @@ public final class NamedPrincipals {
 
     /** @param owner null for all accounts */
     private void pinInBuckets(@Nullable AccountId owner, Plan plan) throws RefusedException, RequestException {
-        Pages.forEach(
-                after -> {
-                    BucketsReply page = buckets.listWithDeleted(owner, "", after, Query.MAX_PAGE);
-                    return new Page<>(page.buckets(), page.next());
-                },
-                bucket -> {
-                    try {
-                        for (Pinning pinning : plan.of(principalsOf(bucket))) {
-                            metadata.compareAndSet(() -> pinInBucket(bucket, pinning));
-                        }
-                    } catch (RefusedException e) {
-                        // Before cluster version 9, a deleted bucket in its recovery window gives this answer too.
-                        if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
-                            throw e;
-                        }
-                    }
-                });
+        Pages.forEach(after -> buckets(owner, after), bucket -> {
+            try {
+                for (Pinning pinning : plan.of(principalsOf(bucket))) {
+                    metadata.compareAndSet(() -> pinInBucket(bucket, pinning));
+                }
+            } catch (RefusedException e) {
+                // Before cluster version 9, a deleted bucket in its recovery window gives this answer too.
+                if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
+                    throw e;
+                }
+            }
+        });
+    }
+
+    private Page<Bucket> buckets(@Nullable AccountId owner, String after) throws RequestException {
+        BucketsReply page = buckets.listWithDeleted(owner, "", after, Query.MAX_PAGE);
+        return new Page<>(page.buckets(), page.next());
     }
 
     /** Empty for a bucket that is gone, and for an unreadable policy, which admits nobody. */

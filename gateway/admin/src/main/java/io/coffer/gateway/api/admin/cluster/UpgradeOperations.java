@@ -17,6 +17,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.upgrade.UpgradeReadiness;
 import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +135,15 @@ final class UpgradeOperations {
 
     UpgradeCheck check(AdminRequest request) throws RefusedException, RequestException {
         UpgradeReadiness readiness = UpgradeReadiness.of(metadata.clusterMap(), metadata, health, copied);
-        return new UpgradeCheck(readiness.obstacles().isEmpty(), readiness.obstacles(), readiness.warnings());
+        List<String> warnings = new ArrayList<>(readiness.warnings());
+        // The command cannot find these, because only a bucket's owner may read its policy.
+        List<String> buckets =
+                metadata.hasReached(KnownVersions.RELEASE_0_6) ? List.of() : principals.bucketsWithUnheldNames();
+        if (!buckets.isEmpty()) {
+            warnings.add(
+                    "the policies of the buckets " + String.join(", ", buckets)
+                            + " name a user or role that was deleted. A new one of that name no longer gets those grants, so the owner must then store the policy again");
+        }
+        return new UpgradeCheck(readiness.obstacles().isEmpty(), readiness.obstacles(), warnings);
     }
 }
