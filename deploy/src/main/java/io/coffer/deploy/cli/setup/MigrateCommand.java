@@ -114,7 +114,7 @@ public final class MigrateCommand implements Callable<Integer> {
         dialogue.say("Then run 'coffer admin upgrade finish', which switches on the corrections of this release.");
     }
 
-    private static void reportPending(Dialogue dialogue, GroupId group) {
+    static void reportPending(Dialogue dialogue, GroupId group) {
         dialogue.document().withArrayProperty("pendingGroups").add(group.value());
         dialogue.say("Metadata group " + group.value()
                 + " does not answer now, and is migrated as soon as it does. Watch 'coffer admin status'.");

@@ -3,13 +3,17 @@ package io.coffer.deploy.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.coffer.common.id.GroupId;
 import io.coffer.deploy.migration.MigrationPlan;
 import io.coffer.deploy.single.OlderStore;
 import io.coffer.deploy.single.StoreMigration;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +81,18 @@ final class MigrateCommandTest {
                 .contains("runuser -u nobody -- coffer migrate " + store.getFirst() + " --config " + file
                         + " --accept-older-metadata");
         assertThat(isDue()).isTrue();
+    }
+
+    @Test
+    void theDocumentNamesEveryGroupThatWasLeftOut() {
+        StringWriter out = new StringWriter();
+        Dialogue dialogue = new Dialogue(new PrintWriter(out), true, Optional.empty());
+
+        MigrateCommand.reportPending(dialogue, new GroupId(2));
+        MigrateCommand.reportPending(dialogue, new GroupId(5));
+        dialogue.end();
+
+        assertThat(out.toString()).isEqualToIgnoringNewLines("{\"changed\":false,\"pendingGroups\":[2,5]}");
     }
 
     private boolean isDue() throws Exception {

@@ -118,7 +118,7 @@ abstract class AdminFixture {
                     "1.2.3",
                     "",
                     CacheSettings.DEFAULT,
-                    new ConsoleSettings(),
+                    console(),
                     locks(),
                     new Gateway.Patience(Duration.ZERO, new Verifier.Budget(Duration.ofMinutes(1), 3))),
             new Gateway.Parts(
@@ -201,6 +201,10 @@ abstract class AdminFixture {
     /** It is called before the fields of a subclass are set. */
     LockSettings locks() {
         return new LockSettings();
+    }
+
+    ConsoleSettings console() {
+        return new ConsoleSettings();
     }
 
     /** Reports the {@link #diskStatuses}, and passes all other calls to the node's entry in {@link #hosts}. */
