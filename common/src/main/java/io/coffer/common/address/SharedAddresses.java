@@ -122,12 +122,17 @@ public record SharedAddresses(String name, List<SharedAddress> addresses) {
         return order;
     }
 
-    /** The name, its wildcard and the addresses. */
-    public List<String> certificateHosts() {
+    /** The name, if there is one, and the addresses. */
+    public List<String> hosts() {
         return Stream.concat(
-                        name.isEmpty() ? Stream.empty() : Stream.of(name, "*." + name),
+                        name.isEmpty() ? Stream.empty() : Stream.of(name),
                         addresses.stream().map(SharedAddress::address))
                 .toList();
+    }
+
+    /** The subjects of the certificate for one of the {@link #hosts}. The name comes with its wildcard. */
+    public List<String> subjectsOf(String host) {
+        return host.equals(name) ? List.of(name, "*." + name) : List.of(host);
     }
 
     public ByteBuffer encode() {

@@ -23,6 +23,7 @@ public final class ValueNames {
     public static final String ACME_CERTIFICATE = listed("acme-certificate/");
     public static final String SHARED_ADDRESSES = listed("shared-addresses");
     public static final String SHARED_CERTIFICATE = listed("shared-certificate");
+    public static final String SHARED_HOST_CERTIFICATE = listed("shared-host-certificate/");
     public static final String DELIVERY_PURGES = listed("delivery-purges");
     public static final String HELD_ORPHANS = listed("held-orphans");
     public static final String LOST_VOLUMES = listed("lost-volumes");

@@ -72,6 +72,8 @@ public final class CertificateAuthority {
     private static final Pattern HOST = Pattern.compile(
             "(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*");
 
+    private static final String SHARED_SUBJECT = "shared address";
+
     private final ClusterId cluster;
     private final PrivateKey key;
     private final X509Certificate certificate;
@@ -249,12 +251,17 @@ public final class CertificateAuthority {
                 .toArray(GeneralName[]::new));
         var builder = leaf(
                 keys.getPublic(),
-                "shared address",
+                SHARED_SUBJECT,
                 names,
                 now.minus(BACKDATED),
                 certificate.getNotAfter().toInstant());
         builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
         return new Pem(keys.getPrivate(), List.of(sign(builder, key))).encode();
+    }
+
+    /** Whether an issued certificate comes from {@link #issueShared}. All others are renewed regularly. */
+    public static boolean isShared(X509Certificate issued) {
+        return issued.getSubjectX500Principal().getName().equals("CN=" + SHARED_SUBJECT);
     }
 
     /** The hosts in a result of {@link #issueShared}. */

@@ -122,8 +122,8 @@ public final class GatewayEndpoints {
         Map<String, Instant> expiries = new HashMap<>(server.hostCertificatesExpire());
         domains.certificates().forEach(domain -> expiries.remove(domain.label()));
         expiries.keySet().removeIf(label -> label.startsWith(AcmeWatch.LABEL));
-        // It ends with the authority, which is listed.
-        expiries.remove(HostCertificate.SHARED);
+        // They end with the authority, which is listed.
+        expiries.keySet().removeIf(HostCertificate::isShared);
         server.certificateExpires().ifPresent(end -> expiries.put("default certificate", end));
         return expiries.entrySet().stream()
                 .map(one -> new KnownCertificate(KnownCertificate.Kind.TLS, one.getKey(), one.getValue()))

@@ -39,7 +39,7 @@ record PresentedCertificates(
         });
         acme.ofNames().forEach(one -> all.add(isOfDomain(one) ? one : asking(one)));
         files.others().forEach(one -> all.add(asking(one)));
-        shared.certificate().ifPresent(one -> all.add(asking(one)));
+        shared.certificates().forEach(one -> all.add(asking(one)));
         return all;
     }
 

@@ -119,7 +119,8 @@ class SharedAddressIT {
         client().sh(signed("s3", NAME + ":9000/photos") + " -X PUT");
         client().sh(signed("s3", "photos." + NAME + ":9000/cat") + " -X PUT -d purr");
         assertThat(client().sh(signed("s3", shared + ":9000/photos/cat"))).isEqualTo("purr");
-        assertThat(certificate(shared)).isEqualTo(certificate(NAME)).isNotEqualTo(certificate(host(1).address));
+        assertThat(List.of(certificate(shared), certificate(NAME), certificate(host(1).address)))
+                .doesNotHaveDuplicates();
     }
 
     private void beginBackups() throws IOException {

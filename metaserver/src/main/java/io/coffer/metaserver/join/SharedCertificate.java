@@ -18,7 +18,6 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.ClusterKey;
-import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Issues the one certificate that all gateways present for the shared name and addresses. Clients may pin it, so it is replaced only when it lacks one of
- * them. It also keeps the constrained certificate of the authority in step with the names that gateways present. Thread-safe.
+ * Issues the certificates that all gateways present for the shared name and addresses. Clients may pin them, so a new name or address gets its own,
+ * and none is replaced. It also keeps the constrained certificate of the authority in step with the names that gateways present. Thread-safe.
  */
 public final class SharedCertificate {
     private static final Logger LOG = LoggerFactory.getLogger(SharedCertificate.class);
@@ -65,38 +64,55 @@ public final class SharedCertificate {
     }
 
     void issue() throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
-        List<String> shared = issueShared();
-        if (calls.query(new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_6) {
-            Stream<String> gateways = map.get().nodes().values().stream()
-                    .filter(node ->
-                            node.role() == Node.Role.GATEWAY && !node.address().isEmpty())
-                    .map(node -> HostPort.parse(node.address()).host());
-            constrain(Stream.concat(shared.stream(), gateways).distinct().toList());
+        SharedAddresses shared = SharedAddresses.stored(calls).read().value();
+        List<String> subjects = shared.hosts().stream()
+                .flatMap(host -> shared.subjectsOf(host).stream())
+                .toList();
+        if (calls.query(new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_6) {
+            // Gateways of the previous release present only the combined certificate.
+            cover(ValueNames.SHARED_CERTIFICATE, subjects);
+            return;
+        }
+        List<String> combined = subjectsIn(ValueNames.SHARED_CERTIFICATE, read(ValueNames.SHARED_CERTIFICATE));
+        for (String host : shared.hosts()) {
+            if (!combined.contains(host)) {
+                cover(ValueNames.SHARED_HOST_CERTIFICATE + host, shared.subjectsOf(host));
+            }
+        }
+        Stream<String> gateways = map.get().nodes().values().stream()
+                .filter(node ->
+                        node.role() == Node.Role.GATEWAY && !node.address().isEmpty())
+                .map(node -> HostPort.parse(node.address()).host());
+        // A client refuses a certificate unless all its subjects are permitted, even those that are no longer in use.
+        constrain(Stream.of(combined.stream(), subjects.stream(), gateways)
+                .flatMap(hosts -> hosts)
+                .distinct()
+                .toList());
+    }
+
+    /** Issues the certificate in a named value, unless the stored one has all subjects. */
+    private void cover(String name, List<String> subjects)
+            throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
+        NamedValue.Stored<ByteBuffer> known = read(name);
+        if (subjectsIn(name, known).containsAll(subjects)) {
+            return;
+        }
+        byte[] issued = authority().issueShared(subjects, clock.now());
+        if (NamedValue.ofBytes(calls, name)
+                .replace(known.revision(), key.sealer(random).seal(name, issued))) {
+            LOG.info("issued the shared certificate for {}", String.join(", ", subjects));
         }
     }
 
-    /** Returns all hosts of the certificate, including removed ones, because a client refuses it unless every one is permitted. */
-    private List<String> issueShared()
-            throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
-        List<String> hosts = SharedAddresses.stored(calls).read().value().certificateHosts();
-        if (hosts.isEmpty()) {
-            return hosts;
-        }
-        Sealer sealer = key.sealer(random);
-        NamedValue<ByteBuffer, MetadataUnavailableException> value =
-                NamedValue.ofBytes(calls, ValueNames.SHARED_CERTIFICATE);
-        NamedValue.Stored<ByteBuffer> known = value.read();
-        List<String> covered = known.revision() == 0
+    private NamedValue.Stored<ByteBuffer> read(String name) throws MetadataUnavailableException {
+        return NamedValue.ofBytes(calls, name).read();
+    }
+
+    private List<String> subjectsIn(String name, NamedValue.Stored<ByteBuffer> stored)
+            throws GeneralSecurityException, IOException {
+        return stored.revision() == 0
                 ? List.of()
-                : CertificateAuthority.hostsOf(sealer.open(ValueNames.SHARED_CERTIFICATE, known.value()));
-        if (covered.containsAll(hosts)) {
-            return covered;
-        }
-        byte[] issued = authority().issueShared(hosts, clock.now());
-        if (value.replace(known.revision(), sealer.seal(ValueNames.SHARED_CERTIFICATE, issued))) {
-            LOG.info("issued the shared certificate for {}", String.join(", ", hosts));
-        }
-        return hosts;
+                : CertificateAuthority.hostsOf(key.sealer(random).open(name, stored.value()));
     }
 
     private void constrain(List<String> hosts)

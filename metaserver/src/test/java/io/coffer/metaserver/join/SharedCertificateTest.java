@@ -55,10 +55,50 @@ final class SharedCertificateTest {
         return stored.revision();
     }
 
-    private DocumentReply issueFor(SharedAddresses shared) throws Exception {
+    private void issue(SharedAddresses shared) throws Exception {
         metadata.given().document(ValueNames.SHARED_ADDRESSES, shared.encode());
         new SharedCertificate(metadata, () -> map, key, WallClock.SYSTEM, random).issue();
+    }
+
+    private DocumentReply issueFor(SharedAddresses shared) throws Exception {
+        issue(shared);
         return metadata.document(ValueNames.SHARED_CERTIFICATE).orElseThrow();
+    }
+
+    /** Returns the subjects of a host's own certificate, which must never have been replaced. */
+    private List<String> subjectsOf(String host) throws Exception {
+        String name = ValueNames.SHARED_HOST_CERTIFICATE + host;
+        DocumentReply stored = metadata.document(name).orElseThrow();
+        assertThat(stored.revision()).isOne();
+        return CertificateAuthority.hostsOf(key.sealer(random).open(name, stored.value()));
+    }
+
+    @Test
+    void aNewAddressOrNameChangesNoOtherCertificate() throws Exception {
+        metadata.upgraded();
+        SharedAddresses first = SharedAddresses.NONE.named("s3.example.test").with("192.0.2.100", Optional.empty(), 0);
+        issue(first);
+        issue(first.with("192.0.2.101", Optional.empty(), 0));
+        assertThat(subjectsOf("s3.example.test")).containsExactly("s3.example.test", "*.s3.example.test");
+        assertThat(subjectsOf("192.0.2.101")).containsExactly("192.0.2.101");
+
+        issue(first.named("new.example.test"));
+        assertThat(subjectsOf("192.0.2.100")).containsExactly("192.0.2.100");
+        assertThat(requireConstrainedTo("*.new.example.test", "192.0.2.100")).isEqualTo(3);
+        assertThat(metadata.document(ValueNames.SHARED_CERTIFICATE)).isEmpty();
+    }
+
+    @Test
+    void theCombinedCertificateOfAnUpgradedClusterStaysForItsHosts() throws Exception {
+        SharedAddresses named = SharedAddresses.NONE.named("s3.example.test");
+        issue(named);
+        metadata.upgraded();
+
+        assertThat(issueFor(named.with("192.0.2.100", Optional.empty(), 0)).revision())
+                .isOne();
+        assertThat(subjectsOf("192.0.2.100")).containsExactly("192.0.2.100");
+        assertThat(metadata.document(ValueNames.SHARED_HOST_CERTIFICATE + "s3.example.test"))
+                .isEmpty();
     }
 
     @Test
@@ -78,12 +118,13 @@ final class SharedCertificateTest {
 
         join(Node.Role.GATEWAY, "[2001:db8::2]:9000");
         issueFor(SharedAddresses.NONE.named("new.example.test"));
-        assertThat(requireConstrainedTo("store-1", "2001:db8::2", "*.new.example.test"))
+        assertThat(requireConstrainedTo(
+                        "store-1", "2001:db8::2", "*.new.example.test", "*.s3.example.test", "192.0.2.100"))
                 .isEqualTo(2);
     }
 
     @Test
-    void itIsSealedAndIsReplacedOnlyForANewHost() throws Exception {
+    void theCombinedCertificateIsSealedAndIsReplacedOnlyForANewHost() throws Exception {
         SharedAddresses named = SharedAddresses.NONE.named("s3.example.test");
 
         assertThat(StandardCharsets.ISO_8859_1

@@ -74,8 +74,7 @@ public final class AddressCommand extends Noun {
             }
             if (method.equals("PUT")) {
                 admin.warn(
-                        "after a new shared name or address, systems that trust this cluster, such as those of Veeam and Proxmox, refuse all its shared names and addresses"
-                                + " until you give them the new output of 'coffer admin certificate authority'");
+                        "systems and browsers that already trust the cluster need the new output of 'coffer admin certificate authority' to use a new shared name or address");
             }
         }
         return 0;

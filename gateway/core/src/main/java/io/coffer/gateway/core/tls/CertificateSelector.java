@@ -13,18 +13,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a certificate for the host name that a client asks for. It prefers a valid certificate, then an exact name to a wildcard,
- * then the latest expiry. A self-signed default yields to a valid certificate that is meant for the name. The shared certificate serves only
+ * then the latest expiry. A self-signed default yields to a valid certificate that is meant for the name. The shared certificates serve only
  * where the operator has none. Immutable.
  */
 final class CertificateSelector {
     private final Loaded first;
     private final Map<String, Loaded> others;
     private final Instant now;
-    private final @Nullable Loaded shared;
+    private final List<Loaded> shared;
     private final Map<String, Loaded> byName = new HashMap<>();
 
     /** The valid certificates that replace a self-signed default, which would win by its late expiry. */
@@ -69,12 +70,15 @@ final class CertificateSelector {
         this.first = first;
         this.others = new TreeMap<>(others);
         this.now = now;
-        this.shared = others.get(HostCertificate.SHARED);
+        this.shared = this.others.entrySet().stream()
+                .filter(one -> HostCertificate.isShared(one.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
         BinaryOperator<Loaded> better =
                 BinaryOperator.maxBy(Comparator.comparing(this::isValid).thenComparing(Loaded::expires));
         first.names().forEach(name -> byName.put(name, first));
         for (Loaded other : this.others.values()) {
-            if (other.equals(shared)) {
+            if (shared.contains(other)) {
                 continue;
             }
             other.names().forEach(name -> byName.merge(name, other, better));
@@ -91,22 +95,26 @@ final class CertificateSelector {
     /** @param address the local address of the connection, which decides if the client asks for no name */
     Loaded of(@Nullable String host, String address) {
         if (host == null || host.equals(address)) {
-            return shared != null && shared.addresses().contains(address) && !replacesShared(shared, address)
-                    ? shared
-                    : first;
+            return replacesShared(address)
+                    ? first
+                    : sharedOr(first, one -> one.addresses().contains(address));
         }
         String name =
                 host.substring(0, host.length() - (host.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
         Loaded own = ownFor(name);
         boolean operators = has(own, name) && !(own.equals(first) && first.selfSigned());
-        return shared != null && has(shared, name) && !operators ? shared : own;
+        return operators ? own : sharedOr(own, one -> has(one, name));
+    }
+
+    private Loaded sharedOr(Loaded otherwise, Predicate<Loaded> fits) {
+        return shared.stream().filter(fits).findFirst().orElse(otherwise);
     }
 
     /** Whether the default certificate is the operator's, and is meant for the shared name or this address. */
-    private boolean replacesShared(Loaded issued, String address) {
+    private boolean replacesShared(String address) {
         return !first.selfSigned()
                 && (first.addresses().contains(address)
-                        || issued.names().stream().anyMatch(name -> has(first, name)));
+                        || shared.stream().flatMap(one -> one.names().stream()).anyMatch(name -> has(first, name)));
     }
 
     private static boolean has(Loaded certificate, String name) {

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param onlyFor the only host name for which it may be presented; null for all its names
  */
 public record HostCertificate(String label, @Nullable String onlyFor, TlsSource source) {
-    /** The label of the certificate of the shared name and addresses, which yields to the operator's own. */
+    /** The beginning of the labels of the certificates of the shared name and addresses, which yield to the operator's own. */
     public static final String SHARED = "shared address";
+
+    public static boolean isShared(String label) {
+        return label.startsWith(SHARED);
+    }
 }

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SniHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -91,7 +92,9 @@ public final class ServerTls implements AutoCloseable {
 
     public Optional<X509Certificate> shownFor(String host) {
         try {
-            return Optional.of(shown.of(host, "").identity().certificate());
+            return Optional.of(shown.of(host, NetUtil.isValidIpV4Address(host) ? host : "")
+                    .identity()
+                    .certificate());
         } catch (IOException e) {
             throw new IllegalStateException("a certificate that is in use can be read", e);
         }

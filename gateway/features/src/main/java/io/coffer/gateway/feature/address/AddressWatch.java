@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This gateway's view of the shared name, addresses and certificate, which stays in effect while the metadata are unavailable. It also records in the
+ * This gateway's view of the shared name, addresses and certificates, which stays in effect while the metadata are unavailable. It also records in the
  * cluster which addresses this host can hold, and which it holds. Thread-safe; one thread loads.
  */
 public final class AddressWatch implements Measured {
@@ -54,7 +54,7 @@ public final class AddressWatch implements Measured {
     private final NamedValue<SharedAddresses, RequestException> value;
 
     private volatile SharedAddresses known = SharedAddresses.NONE;
-    private volatile Optional<TlsIdentity> certificate = Optional.empty();
+    private volatile List<HostCertificate> certificates = List.of();
     private volatile Optional<InetAddress> listen = Optional.empty();
     private volatile @Nullable AddressSignal signal;
     private volatile Set<String> held = Set.of();
@@ -76,7 +76,7 @@ public final class AddressWatch implements Measured {
         metrics.include(new AddressMetrics(() -> known, address -> held.contains(address)));
     }
 
-    /** Loads the name and the certificate now, so that the first request has them, and returns the job that follows their changes. */
+    /** Loads the name and the certificates now, so that the first request has them, and returns the job that follows their changes. */
     public Job loadAndFollow(NodeId self) {
         try {
             load(self);
@@ -123,7 +123,7 @@ public final class AddressWatch implements Measured {
         if (own != null) {
             own.follow(shared.addresses().isEmpty() ? shared : report(self, shared));
         }
-        loadCertificate(shared);
+        loadCertificates(shared);
     }
 
     private SharedAddresses report(NodeId self, SharedAddresses shared)
@@ -156,28 +156,37 @@ public final class AddressWatch implements Measured {
                 : value.update(current -> current.map(change)).value();
     }
 
-    private void loadCertificate(SharedAddresses shared) throws RequestException, GeneralSecurityException {
-        Optional<TlsIdentity> found = Optional.empty();
+    private void loadCertificates(SharedAddresses shared) throws RequestException, GeneralSecurityException {
+        List<HostCertificate> found = new ArrayList<>();
         if (!shared.equals(SharedAddresses.NONE)) {
-            ByteBuffer sealed = NamedValue.ofBytes(parts.metadata(), ValueNames.SHARED_CERTIFICATE)
-                    .read()
-                    .value();
-            if (sealed.hasRemaining()) {
-                byte[] pem = parts.sealer().open(ValueNames.SHARED_CERTIFICATE, sealed);
-                found = Optional.of(new TlsIdentity(pem, pem));
-            }
+            certificate(ValueNames.SHARED_CERTIFICATE, HostCertificate.SHARED).ifPresent(found::add);
         }
-        if (!found.equals(certificate)) {
-            certificate = found;
+        for (String host : shared.hosts()) {
+            certificate(ValueNames.SHARED_HOST_CERTIFICATE + host, HostCertificate.SHARED + " " + host)
+                    .ifPresent(found::add);
+        }
+        if (!found.equals(certificates)) {
+            certificates = List.copyOf(found);
             certificateChanges.incrementAndGet();
         }
     }
 
-    public Optional<HostCertificate> certificate() {
-        return certificate.map(identity -> new HostCertificate(HostCertificate.SHARED, null, identity));
+    private Optional<HostCertificate> certificate(String valueName, String label)
+            throws RequestException, GeneralSecurityException {
+        ByteBuffer sealed =
+                NamedValue.ofBytes(parts.metadata(), valueName).read().value();
+        if (!sealed.hasRemaining()) {
+            return Optional.empty();
+        }
+        byte[] pem = parts.sealer().open(valueName, sealed);
+        return Optional.of(new HostCertificate(label, null, new TlsIdentity(pem, pem)));
     }
 
-    /** Rises whenever {@link #certificate} has changed. */
+    public List<HostCertificate> certificates() {
+        return certificates;
+    }
+
+    /** Rises whenever {@link #certificates} have changed. */
     public long certificateChanges() {
         return certificateChanges.get();
     }

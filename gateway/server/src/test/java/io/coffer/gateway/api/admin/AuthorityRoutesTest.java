@@ -8,9 +8,14 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.rpc.TestAuthority;
 import io.coffer.gateway.api.admin.monitoring.ScrapeRoutes;
 import io.coffer.gateway.core.http.server.HttpServer;
+import io.coffer.gateway.core.tls.TestTls;
+import io.coffer.gateway.core.tls.TlsIdentity;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -51,6 +56,26 @@ final class AuthorityRoutesTest extends AdminFixture {
 
         String issued = issue();
         assertThat(ok("GET", PATH, "").path("certificate").asString()).isEqualTo(issued);
+    }
+
+    @Test
+    void proxmoxAndVeeamPinASharedCertificateOnceItIsNeverReplaced() throws Exception {
+        byte[] pem = cluster.authority().issueShared(List.of("s3.example.test"), Instant.now());
+        X509Certificate shared = TestTls.certificate(new TlsIdentity(pem, pem));
+        authority = Optional.of(cluster.authority().certificate());
+        gateway.addresses().servesS3At(new HttpServer.Port(new InetSocketAddress(9000), true));
+        gateway.addresses().presents(_ -> Optional.of(shared));
+        assertThat(lines("proxmox") + lines("veeam")).doesNotContain("fingerprint", "thumbprint");
+
+        group.upgraded();
+        byte[] sha256 = MessageDigest.getInstance("SHA-256").digest(shared.getEncoded());
+        byte[] sha1 = MessageDigest.getInstance("SHA-1").digest(shared.getEncoded());
+        assertThat(lines("proxmox"))
+                .endsWith("bucket=YOUR_BUCKET")
+                .contains(" --fingerprint " + HexFormat.ofDelimiter(":").formatHex(sha256) + "\n");
+        assertThat(lines("veeam")).endsWith("thumbprint is " + HexFormat.of().formatHex(sha1));
+        assertThat(lines("proxmox") + lines("veeam")).doesNotContain("BEGIN CERTIFICATE", "ca-certificates");
+        assertThat(lines("restic")).contains("BEGIN CERTIFICATE");
     }
 
     @Test

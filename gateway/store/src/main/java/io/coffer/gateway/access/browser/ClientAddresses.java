@@ -75,14 +75,13 @@ public final class ClientAddresses {
         return configuredS3.isEmpty() && domains.isEmpty() && sharedName.get().isEmpty();
     }
 
-    /** Whether clients get a certificate of this authority at that URL. A configured URL with another port is that of a proxy. */
-    public boolean isCertifiedBy(X509Certificate authority, Headers request) {
+    /** The certificate that clients get at that URL, if this authority has issued it. A configured URL with another port is that of a proxy. */
+    public Optional<X509Certificate> certificateFrom(X509Certificate authority, Headers request) {
         String url = s3(request);
         String host = url.replaceFirst("^https://([^/]+?)(:[0-9]+)?$", "$1");
         return s3.filter(port -> port.secure() && url(host, port).equals(url))
                 .flatMap(_ -> certificates.apply(host))
-                .filter(shown -> shown.getIssuerX500Principal().equals(authority.getSubjectX500Principal()))
-                .isPresent();
+                .filter(shown -> shown.getIssuerX500Principal().equals(authority.getSubjectX500Principal()));
     }
 
     /** The same for Swift's API. */

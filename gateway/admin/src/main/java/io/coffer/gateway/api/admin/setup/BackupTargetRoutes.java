@@ -1,12 +1,14 @@
 package io.coffer.gateway.api.admin.setup;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.identity.Caller;
@@ -303,14 +305,19 @@ public record BackupTargetRoutes(
 
     private ProgramLines.Endpoint endpoint(AdminRequest request, String region) throws RequestException {
         Headers headers = request.signed().headers();
+        X509Certificate own = authority.get().orElse(null);
+        X509Certificate presented =
+                own == null ? null : addresses.certificateFrom(own, headers).orElse(null);
+        // Until an upgrade is finished, a new address replaces the shared certificate.
+        boolean lasts = presented != null
+                && CertificateAuthority.isShared(presented)
+                && parts.metadata().hasReached(KnownVersions.RELEASE_0_6);
         return new ProgramLines.Endpoint(
                 addresses.s3(headers),
                 region,
-                authority
-                        .get()
-                        .filter(own -> addresses.isCertifiedBy(own, headers))
-                        .orElse(null),
-                AuthorityRoutes.stored(parts.metadata()));
+                presented == null ? null : own,
+                AuthorityRoutes.stored(parts.metadata()),
+                lasts ? presented : null);
     }
 
     /** A key has no more rights than its holder, and would be of no use without these. */

@@ -2,7 +2,10 @@ package io.coffer.gateway.api.admin.setup;
 
 import io.coffer.gateway.access.key.KeyPurpose;
 import io.coffer.gateway.api.admin.monitoring.ScrapeRoutes;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,8 +22,14 @@ final class ProgramLines {
     /**
      * @param authority the cluster's, if clients have to trust it at this address
      * @param constrained its constrained certificate in PEM; empty until an upgrade is finished
+     * @param pinned the certificate at this address, if the authority has issued it and never replaces it
      */
-    record Endpoint(String address, String region, @Nullable X509Certificate authority, String constrained) {}
+    record Endpoint(
+            String address,
+            String region,
+            @Nullable X509Certificate authority,
+            String constrained,
+            @Nullable X509Certificate pinned) {}
 
     private ProgramLines() {}
 
@@ -29,14 +38,15 @@ final class ProgramLines {
             KeyPurpose program, Endpoint at, String bucket, String accessKey, String secretKey, boolean hasRepository) {
         List<String> own = connecting(program, at, bucket, accessKey, secretKey, hasRepository);
         X509Certificate authority = at.authority();
-        return authority == null
+        boolean pins = at.pinned() != null && (program == KeyPurpose.PROXMOX || program == KeyPurpose.VEEAM);
+        return authority == null || pins
                 ? own
                 : Stream.concat(trusting(program, authority, at.constrained()).stream(), own.stream())
                         .toList();
     }
 
     /**
-     * Programs that use the trust store of the whole system get the constrained certificate. The others get the plain one, which also covers later names.
+     * Programs that have only the trust store of the whole system, and nothing to pin, get the constrained certificate. The others get the plain one, which also covers later names.
      * The name of the file depends only on the cluster, so that a new certificate replaces an earlier one.
      */
     private static List<String> trusting(KeyPurpose program, X509Certificate authority, String constrained) {
@@ -74,6 +84,7 @@ final class ProgramLines {
             KeyPurpose program, Endpoint at, String bucket, String accessKey, String secretKey, boolean hasRepository) {
         String endpoint = at.address().isEmpty() ? "https://YOUR_S3_HOST" : at.address();
         String region = at.region();
+        X509Certificate pinned = at.pinned();
         // Each bucket has its own key, so it must not replace the program's entry for another bucket.
         String name = "coffer-" + bucket.replaceAll("[.:]", "_");
         return switch (program) {
@@ -96,14 +107,18 @@ final class ProgramLines {
             case PROXMOX -> {
                 String id = name.length() <= MAX_NAME ? name : "%.23s-%08x".formatted(name, name.hashCode());
                 String[] host = endpoint.replaceFirst("^\\w+://([^/]*).*", "$1").split(":(?=\\d+$)", 2);
-                String options = "%s --endpoint %s%s --region %s --path-style true --access-key %s --secret-key %s"
+                String options = "%s --endpoint %s%s --region %s --path-style true --access-key %s --secret-key %s%s"
                         .formatted(
                                 id,
                                 quoted(host[0]),
                                 host.length > 1 ? " --port " + host[1] : "",
                                 quoted(region),
                                 accessKey,
-                                secretKey);
+                                secretKey,
+                                pinned == null
+                                        ? ""
+                                        : " --fingerprint "
+                                                + HexFormat.ofDelimiter(":").formatHex(digest("SHA-256", pinned)));
                 yield List.of(
                         "proxmox-backup-manager s3 endpoint update %1$s 2> /dev/null || proxmox-backup-manager s3 endpoint create %1$s"
                                 .formatted(options),
@@ -112,13 +127,26 @@ final class ProgramLines {
             }
             // These are the names of the fields in Veeam's English wizard.
             default ->
-                List.of(
-                        "Service point: " + endpoint,
-                        "Region:        " + region,
-                        "Access key:    " + accessKey,
-                        "Secret key:    " + secretKey,
-                        "Bucket:        " + bucket);
+                Stream.concat(
+                                Stream.of(
+                                        "Service point: " + endpoint,
+                                        "Region:        " + region,
+                                        "Access key:    " + accessKey,
+                                        "Secret key:    " + secretKey,
+                                        "Bucket:        " + bucket),
+                                Stream.ofNullable(pinned)
+                                        .map(one -> "Certificate:   accept it in the wizard if its thumbprint is "
+                                                + HexFormat.of().formatHex(digest("SHA-1", one))))
+                        .toList();
         };
+    }
+
+    private static byte[] digest(String algorithm, X509Certificate certificate) {
+        try {
+            return MessageDigest.getInstance(algorithm).digest(certificate.getEncoded());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("a certificate that is in use can be encoded", e);
+        }
     }
 
     private static String quoted(String word) {

@@ -160,6 +160,20 @@ final class HostCertificatesTest {
         }
     }
 
+    @Test
+    void theSharedNameAndEachAddressHaveTheirOwnCertificates() throws Exception {
+        TlsIdentity name = shared("s3.example.org", "*.s3.example.org");
+        TlsIdentity address = shared("127.0.0.1");
+        given.add(new HostCertificate(HostCertificate.SHARED + " 10.0.0.1", null, shared("10.0.0.1")));
+        given.add(new HostCertificate(HostCertificate.SHARED + " 127.0.0.1", null, address));
+        given.add(new HostCertificate(HostCertificate.SHARED + " s3.example.org", null, name));
+        try (HttpServer server = start(HttpLimits.DEFAULT)) {
+            assertThat(shown(server, "photos.s3.example.org")).isEqualTo(TestTls.certificate(name));
+            assertThat(shown(server, "")).isEqualTo(TestTls.certificate(address));
+            assertThat(server.certificateFor("127.0.0.1")).get().isEqualTo(TestTls.certificate(address));
+        }
+    }
+
     private static TlsIdentity shared(String... hosts) throws Exception {
         byte[] pem = CertificateAuthority.make(new ClusterId(new UUID(1, 1)), NOW, new SecureRandom())
                 .issueShared(List.of(hosts), NOW);
