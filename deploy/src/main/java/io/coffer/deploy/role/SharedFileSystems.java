@@ -87,8 +87,12 @@ final class SharedFileSystems {
         return device == null
                 ? Backing.UNKNOWN
                 : new Backing(
-                        with(path).size() > 1 ? "" : device.drive,
+                        with(path).size() > 1 && !hasOtherDrive(device) ? "" : device.drive,
                         device.drive.isEmpty() ? "file system " + device.number : device.drive);
+    }
+
+    private boolean hasOtherDrive(Device device) {
+        return devices.values().stream().anyMatch(other -> !other.drive.isEmpty() && !other.drive.equals(device.drive));
     }
 
     private List<String> with(String path) {

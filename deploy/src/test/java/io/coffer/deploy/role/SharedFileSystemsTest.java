@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.dataserver.DiskConfig;
+import io.coffer.deploy.hardware.FakeHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +36,30 @@ final class SharedFileSystemsTest {
         assertThat(one.backing().device())
                 .isNotEmpty()
                 .isEqualTo(files.at(path("b")).backing().device());
+    }
+
+    @Test
+    void directoriesOnOneFileSystemAreOneDriveForPlacementIfThereIsAnother(@TempDir Path root) throws Exception {
+        directory = directory.toRealPath();
+        FakeHost host = new FakeHost(root);
+        host.nvme("nvme0n1", "INTEL", "SHARED");
+        host.nvme("nvme1n1", "INTEL", "OTHER");
+        host.mount("nvme0n1", directory.toString());
+        host.mount("nvme1n1", directory.resolve("c").toString());
+        System.setProperty(FakeHost.ROOT_PROPERTY, root.toString());
+        try {
+            assertThat(drives("a", "b")).containsExactly("", "");
+            assertThat(drives("a", "b", "c")).containsExactly("SHARED", "SHARED", "OTHER");
+        } finally {
+            System.clearProperty(FakeHost.ROOT_PROPERTY);
+        }
+    }
+
+    private List<String> drives(String... names) {
+        List<String> paths = Stream.of(names).map(this::path).toList();
+        SharedFileSystems files =
+                SharedFileSystems.of(paths.stream().map(DiskConfig::of).toList());
+        return paths.stream().map(path -> files.at(path).backing().drive()).toList();
     }
 
     @Test
