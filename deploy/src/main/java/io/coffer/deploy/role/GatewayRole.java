@@ -46,6 +46,7 @@ public final class GatewayRole {
     private final FileSystem home;
     private final Relay relay;
     private final BufferPool buffers;
+    private final AuditTrail audit;
     private final Gateway gateway;
     private final ClusterKey clusterKey;
 
@@ -85,7 +86,7 @@ public final class GatewayRole {
         this.buffers = BufferPool.ofTotalBytes(
                 BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().bufferBytes());
         InstantSource clock = context.time();
-        AuditTrail audit = context.resources()
+        this.audit = context.resources()
                 .add(AuditDestinations.start(settings.audit(), settings.outbound(), settings.name(), home, clock));
         context.metrics().observe(audit);
         EncryptionRoots.warnOfReadableFiles(settings.encryption());
@@ -194,6 +195,10 @@ public final class GatewayRole {
                 Optional.empty(),
                 settings.s3().maxConnections(),
                 gateway.admin());
+    }
+
+    public AuditTrail audit() {
+        return audit;
     }
 
     public Gateway gateway() {

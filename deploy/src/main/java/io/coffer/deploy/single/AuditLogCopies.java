@@ -3,8 +3,10 @@ package io.coffer.deploy.single;
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.deploy.role.AuditDestinations;
 import io.coffer.gateway.core.audit.AuditMirror;
+import io.coffer.gateway.core.audit.Series;
 import io.coffer.metaserver.MetaServerIdentity;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies the audit log to the directories that have a copy of the metadata, and once more when it is closed after the log. Thread-safe. */
+/** Copies the audit log to the directories that have a copy of the metadata: each batch at once, and all files periodically and after the log has closed. Thread-safe. */
 final class AuditLogCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLogCopies.class);
     private static final Duration DISK_PATIENCE = Duration.ofSeconds(5);
@@ -34,10 +36,29 @@ final class AuditLogCopies implements AutoCloseable {
 
     /** Brings the copies in a directory up to date. A long copy continues after this returns. */
     void update(StoreDirectory directory) {
-        FileSystem other = directory.existing(StoreDirectory.META);
+        copy(
+                directory,
+                calls.computeIfAbsent(directory, _ -> new IsolatedCalls("audit-copy", DISK_PATIENCE)),
+                () -> AuditMirror.exchange(logIn(inUse), logIn(directory.existing(StoreDirectory.META))));
+    }
+
+    /** Brings the newest records of a series to all directories that are kept up to date. */
+    void follow(Series series) {
+        Map<StoreDirectory, IsolatedCalls> all = Map.copyOf(calls);
+        Parallel.forEach(
+                "audit-follow",
+                all.size(),
+                all.entrySet(),
+                one -> copy(
+                        one.getKey(),
+                        one.getValue(),
+                        () -> AuditMirror.follow(
+                                logIn(inUse), logIn(one.getKey().existing(StoreDirectory.META)), series)));
+    }
+
+    private void copy(StoreDirectory directory, IsolatedCalls own, PendingCalls.Action<IOException> action) {
         try {
-            calls.computeIfAbsent(directory, _ -> new IsolatedCalls("audit-copy", DISK_PATIENCE))
-                    .run(() -> AuditMirror.exchange(logIn(inUse), logIn(other)));
+            own.run(action);
             failing.remove(directory);
         } catch (IOException e) {
             if (failing.add(directory)) {

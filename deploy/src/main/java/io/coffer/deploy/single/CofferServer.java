@@ -28,6 +28,7 @@ import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.MetaserverRole;
 import io.coffer.deploy.role.RoleContext;
+import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.background.ClusterBootstrap;
@@ -74,6 +75,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private final List<AbsentDirectory> hung;
     private final DataServer data;
     private final MetadataCopies copies;
+    private final AuditTrail auditTrail;
     private volatile boolean closing;
 
     /** The set of copies is locked while it writes to its directories, and the status must not wait for one that hangs. */
@@ -183,6 +185,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                             stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Relay.NONE, Optional::empty),
                     new GatewayRole.Health(
                             () -> MetaserverRole.notReady(meta).or(declared::notReady), () -> hasAllCopies(meta)));
+            this.auditTrail = gateway.audit();
+            auditTrail.mirrorWith(audit::follow);
             gateway.gateway().accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
             storeKeys.noteRoot(root);
             context.metrics().observeMap(gateway::map);
@@ -216,6 +220,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             this.endpoints = gateway.listen(storeKeys.files(), AbsentDirectory::withDeadline);
             declared.apply(context, gateway.gateway(), key);
             gateway.logStartNotes();
+            // Last, because a start that fails is repeated with the same records.
+            failover.map(Failover::audit).ifPresent(auditTrail::continueFrom);
             started = true;
         } finally {
             if (!started) {
@@ -312,7 +318,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         ServerConfig same = config.withDirectories(paths)
                 .withS3(new HostPort(config.s3().address().host(), s3().getPort()))
                 .withAdmin(new HostPort(config.admin().address().host(), admin().getPort()));
-        Failover failover = new Failover(metadataDirectory, metadata.copySet().complete(), data.returns(), hung);
+        Failover failover =
+                new Failover(metadataDirectory, metadata.copySet().complete(), data.returns(), hung, auditTrail);
         return failover.startWhenPossible(
                 paths, () -> start(same, environment, AcceptedLosses.NONE, Optional.of(failover)));
     }

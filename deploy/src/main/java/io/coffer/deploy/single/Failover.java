@@ -6,6 +6,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.dataserver.DiskReturns;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.ServiceStatus;
+import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.metaserver.consensus.CompleteCopies;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,8 +24,10 @@ import org.slf4j.LoggerFactory;
  * @param failed the directory whose metadata were in use
  * @param returns the failures of the disks so far
  * @param hung the directories that the closed store ran without
+ * @param audit the closed store's audit log, with the records that the failed drive did not take
  */
-record Failover(String failed, CompleteCopies complete, DiskReturns returns, List<AbsentDirectory> hung) {
+record Failover(
+        String failed, CompleteCopies complete, DiskReturns returns, List<AbsentDirectory> hung, AuditTrail audit) {
     private static final Logger LOG = LoggerFactory.getLogger(Failover.class);
 
     private static final Duration POLL = Duration.ofSeconds(2);

@@ -89,6 +89,8 @@ class LostDirectoryIT {
             s3.createBucket(request -> request.bucket(BUCKET));
             put(s3, "before", length);
             Files.move(directories.getFirst(), temp.resolve("gone"));
+            // The Raft log is still open, but the audit file is opened by its name.
+            s3.createBucket(request -> request.bucket("made-during-the-loss"));
             Awaitility.await()
                     .atMost(PATIENCE.multipliedBy(4))
                     .pollInterval(Duration.ofMillis(1))
@@ -106,6 +108,12 @@ class LostDirectoryIT {
             } catch (SdkException e) {
                 throw new AssertionError("it said:\n" + store.output(), e);
             }
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(CofferCommand.admin(store.admin().toString(), "audit", "search")
+                                            .toString())
+                                    .contains(BUCKET, "made-during-the-loss"));
             assertThat(store.stop()).isZero();
         }
     }

@@ -50,6 +50,32 @@ public final class AuditMirror {
         }
     }
 
+    /** Brings the records that were just written to a series to the other directory. It reads less than {@link #exchange}, unless files have changed. */
+    public static void follow(FileSystem inUse, FileSystem other, Series series) throws IOException {
+        String name = FileSink.current(series);
+        if (!inUse.exists(name) || !hasRoom(other, name)) {
+            return;
+        }
+        String path = COPIES + "/" + idOf(inUse, Optional.empty()) + "/" + name;
+        if (other.exists(path)) {
+            try (StorageFile from = inUse.open(name, OpenMode.READ);
+                    StorageFile to = other.open(path, OpenMode.READ_WRITE)) {
+                // An empty copy begins any file, so it would hide a rotation.
+                if (to.size() > 0 && begins(from, to)) {
+                    if (appendRest(from, to) && series == Series.CHANGES) {
+                        to.sync();
+                    }
+                    return;
+                }
+            }
+        }
+        exchange(inUse, other);
+    }
+
+    private static boolean hasRoom(FileSystem copy, String name) throws IOException {
+        return name.startsWith(Series.CHANGES.label()) || !FileSink.isNearlyFull(copy);
+    }
+
     /** The copies of other directories' logs, by the ids of these logs. */
     static Map<UUID, FileSystem> copiesIn(FileSystem directory) throws IOException {
         Map<UUID, FileSystem> copies = new TreeMap<>();
@@ -92,7 +118,7 @@ public final class AuditMirror {
         List<String> names = filesOf(log);
         List<String> before = filesOf(copy);
         for (String name : names) {
-            if (!name.startsWith(Series.CHANGES.label()) && FileSink.isNearlyFull(copy)) {
+            if (!hasRoom(copy, name)) {
                 continue;
             }
             try (StorageFile from = log.open(name, OpenMode.READ);
@@ -103,7 +129,9 @@ public final class AuditMirror {
                     }
                     to.truncate(0);
                 }
-                appendRest(from, to);
+                if (appendRest(from, to)) {
+                    to.sync();
+                }
             }
         }
         for (String name : before) {
@@ -130,15 +158,14 @@ public final class AuditMirror {
         return end <= file.size() && read(file, end - length, length).equals(read(beginning, end - length, length));
     }
 
-    private static void appendRest(StorageFile from, StorageFile to) throws IOException {
+    /** Returns whether the copy lacked anything. */
+    private static boolean appendRest(StorageFile from, StorageFile to) throws IOException {
         long start = to.size();
         long end = from.size();
         for (long at = start; at < end; at += BLOCK_BYTES) {
             to.write(read(from, at, (int) Math.min(BLOCK_BYTES, end - at)), at);
         }
-        if (start < end) {
-            to.sync();
-        }
+        return start < end;
     }
 
     private static ByteBuffer read(StorageFile file, long position, int length) throws IOException {

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The audit log of a process: it turns events into lines and passes them to every destination. Refusals are limited in number, because
@@ -40,7 +42,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
     /** The destinations that the host has configured. */
     private final List<Destination> own;
 
-    private final Optional<AuditFiles> files;
+    private final Optional<FileSink> fileSink;
     private final Map<Series, Chain> chains = new EnumMap<>(Series.class);
     private final LineBudget accounts;
     private final LineBudget strangers;
@@ -64,8 +66,8 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
                 .map(sink -> new Destination(sink, format, clock, ticker))
                 .toList();
         this.destinations = own;
-        this.files = sinks.stream()
-                .flatMap(sink -> sink instanceof FileSink file ? Stream.of(file.files()) : Stream.empty())
+        this.fileSink = sinks.stream()
+                .flatMap(sink -> sink instanceof FileSink file ? Stream.of(file) : Stream.empty())
                 .findFirst();
         SecureRandom random = new SecureRandom();
         for (Series series : Series.values()) {
@@ -73,7 +75,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
                     series,
                     new Chain(
                             random.nextLong(),
-                            files.map(found -> found.lastLines(series)).orElse(List.of())));
+                            fileSink.map(sink -> sink.files().lastLines(series)).orElse(List.of())));
         }
         int share = Math.ceilDiv(settings.refusalsPerMinute(), SHARES);
         this.accounts = new LineBudget(share, settings.refusalsPerMinute());
@@ -111,13 +113,20 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
         }
         long end = System.nanoTime() + RETIREMENT_PATIENCE.toNanos();
         for (Destination destination : old) {
-            destination.retire(
-                    fresh.stream()
-                            .filter(one -> one.name().equals(destination.name()))
-                            .findFirst()
-                            .orElse(null),
-                    Duration.ofNanos(end - System.nanoTime()));
+            destination.retire(namesake(destination, fresh), Duration.ofNanos(end - System.nanoTime()));
         }
+    }
+
+    /** Takes the records that the host's destinations of a closed trail did not accept, such as files on a drive that has failed. Call it once. */
+    public void continueFrom(AuditTrail closed) {
+        closed.own.forEach(destination -> destination.retire(namesake(destination, own), Duration.ZERO));
+    }
+
+    private static @Nullable Destination namesake(Destination destination, List<Destination> among) {
+        return among.stream()
+                .filter(one -> one.name().equals(destination.name()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Writes one record to a sink that is not in use, and closes it. */
@@ -188,7 +197,12 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
 
     /** Empty if no files are written. */
     public Optional<AuditFiles> files() {
-        return files;
+        return fileSink.map(FileSink::files);
+    }
+
+    /** Runs an action after each batch that is written to the files, before the next one. It must not fail, nor wait long. */
+    public void mirrorWith(Consumer<Series> action) {
+        fileSink.ifPresent(sink -> sink.mirrorWith(action));
     }
 
     public List<Destination> destinations() {

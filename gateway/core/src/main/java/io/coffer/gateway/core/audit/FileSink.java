@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,6 +29,7 @@ public final class FileSink implements AuditSink {
     private final long maxFileBytes;
     private final int keep;
     private final KeptRecords kept;
+    private volatile Consumer<Series> mirror = _ -> {};
 
     /**
      * @param directory which exists; it is not created again if it goes away, because then its disk may have gone
@@ -57,7 +59,13 @@ public final class FileSink implements AuditSink {
                 throw new IOException("another process writes to " + current(series));
             }
         }
+        mirror.accept(series);
         return true;
+    }
+
+    /** Sets an action that copies each batch elsewhere. The writer runs it after the batch is in its file. */
+    void mirrorWith(Consumer<Series> action) {
+        mirror = action;
     }
 
     static boolean isNearlyFull(FileSystem directory) throws IOException {

@@ -1,6 +1,7 @@
 package io.coffer.gateway.core.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
@@ -30,6 +31,20 @@ final class AuditMirrorTest {
             }
         }
         assertThat(content(inUse)).containsKey("changes.kept").doesNotContainKey("changes-000001.log");
+    }
+
+    @Test
+    void everyBatchIsInTheCopyWhenItsWriteReturns() throws IOException {
+        inUse.replace(".id", bytes(ID + "\n"));
+        FileSink sink = new FileSink(inUse, 100, 2);
+        sink.mirrorWith(series ->
+                assertThatCode(() -> AuditMirror.follow(inUse, other, series)).doesNotThrowAnyException());
+        for (int i = 0; i < 60; i++) {
+            sink.write(
+                    i % 3 == 0 ? Series.SESSIONS : Series.CHANGES,
+                    List.of(bytes("{\"request\":\"r%03d\"}\n".formatted(i))));
+            assertThat(content(other.subdirectory(".copies/" + ID))).isEqualTo(content(inUse));
+        }
     }
 
     @Test

@@ -104,6 +104,25 @@ class AuditTrailTest {
     }
 
     @Test
+    void theRecordsThatAClosedTrailCouldNotWriteGoToTheNextOne() {
+        Sink broken = new Sink();
+        AuditTrail closed = trail(100, broken);
+        closed.record(change(1));
+        await().atMost(PATIENCE).until(() -> closed.destinations().getFirst().waiting() == 0);
+        broken.failures.set(Integer.MAX_VALUE);
+        closed.record(change(2));
+        closed.record(Events.ofAnn().refused(403, "AccessDenied", "not ann"));
+        closed.close();
+
+        try (AuditTrail next = trail(100, sink)) {
+            next.continueFrom(closed);
+        }
+        assertThat(sink.lines).hasSize(2);
+        assertThat(sink.count("user-2")).isOne();
+        assertThat(sink.count("not ann")).isOne();
+    }
+
+    @Test
     void aStuckSinkHoldsUpNobodyAndAFloodPushesOutNoChange() {
         Sink other = new Sink();
         sink.held = new CompletableFuture<>();
