@@ -113,6 +113,7 @@ final class ChangedBehaviour {
 
     private void ofTrustPolicies() throws AdminFailure {
         List<String> roles = new ArrayList<>();
+        List<String> open = new ArrayList<>();
         for (String account : names("name", _ -> true, "accounts")) {
             for (String role : names("name", _ -> true, "accounts", account, "roles")) {
                 String trust = client.get("accounts", account, "roles", role)
@@ -121,8 +122,15 @@ final class ChangedBehaviour {
                 if (namesNobody(TrustPolicy.parseStored(trust))) {
                     roles.add(role + '@' + account);
                 }
+                if (!TrustPolicy.parseStored(trust).openProviders().isEmpty()) {
+                    open.add(role + '@' + account);
+                }
             }
         }
+        addNamed(
+                open,
+                "every customer of a public service such as GitHub Actions can assume the roles %s, so they no longer accept its tokens."
+                        + " Add a condition on the claim sub to their trust policies");
         addNamed(
                 roles,
                 "the trust policies of the roles %s name a user or role that does not exist. 'upgrade finish' ends those grants,"

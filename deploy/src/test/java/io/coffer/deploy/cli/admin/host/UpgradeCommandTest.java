@@ -102,6 +102,19 @@ final class UpgradeCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void theCheckNamesTheRolesThatEveryCustomerOfAPublicServiceCanAssume() {
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
+        answers.put("GET /v1/accounts", items("lab"));
+        answers.put("GET /v1/accounts/lab/roles", items("deploy"));
+        answers.put("GET /v1/accounts/lab/roles/deploy", """
+                {"trustPolicy":{"Statement":{"Effect":"Allow","Action":"sts:AssumeRoleWithWebIdentity",
+                "Principal":{"Federated":"arn:aws:iam::000000000002:oidc-provider/gitlab.com"}}}}""");
+
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("can assume the roles deploy@lab");
+    }
+
+    @Test
     void theCheckNamesTheTrustedRangesThatWouldStopAStart() {
         answers.put("GET /v1/upgrade/check", "{\"ready\":true}");
         answers.put("GET /v1/config", """

@@ -73,6 +73,14 @@ public final class Evaluator {
             String roleArn,
             TrustPolicy trust,
             Map<String, List<String>> facts) {
+        // Only earlier releases have stored such policies.
+        if (who instanceof Principal.Federated federated
+                && trust.openProviders().contains(federated.providerArn())) {
+            return Verdict.notAllowed(
+                    action,
+                    () ->
+                            "the trust policy would admit every customer of the provider; add a condition on the claim sub");
+        }
         Resource role = Resource.of(roleArn);
         Question question = question(who, action, role, facts, role.account());
         return decideWithoutLookups(question, rights, new TrustRules(role, trust.statements()));

@@ -1,6 +1,8 @@
 package io.coffer.gateway.core.policy;
 
 import io.coffer.gateway.core.error.RequestException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /** The policy that says who may assume a role. {@link Evaluator#assume} asks it. Immutable, thread-safe. */
@@ -36,6 +38,20 @@ public final class TrustPolicy {
     /** All that it names as principals. */
     public Set<PrincipalName> principals() {
         return statements.principals();
+    }
+
+    /** The ARNs of the public services, such as GitHub Actions, whose every customer could assume the role. */
+    public List<String> openProviders() {
+        List<String> open = new ArrayList<>();
+        for (PrincipalName name : principals()) {
+            if (name instanceof PrincipalName.Federated provider) {
+                SharedIssuer issuer = SharedIssuer.of(provider).orElse(null);
+                if (issuer != null && issuer.admitsStrangers(provider, statements)) {
+                    open.add(provider.provider());
+                }
+            }
+        }
+        return open;
     }
 
     Statements statements() {

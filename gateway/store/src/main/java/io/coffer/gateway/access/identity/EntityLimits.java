@@ -15,6 +15,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.IdentityPolicy;
 import io.coffer.gateway.core.policy.TrustPolicy;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -145,7 +146,13 @@ public final class EntityLimits {
 
     public static void checkTrustPolicy(String document) throws RequestException {
         atMost(bytes(document), TRUST_POLICY_BYTES, "bytes for a trust policy");
-        TrustPolicy.parse(document);
+        List<String> open = TrustPolicy.parse(document).openProviders();
+        if (!open.isEmpty()) {
+            throw new RequestException(
+                    RequestError.MALFORMED_POLICY_DOCUMENT,
+                    "The trust policy would admit every customer of " + open.getFirst()
+                            + ". Add a condition on the claim sub that names your organisation or project.");
+        }
     }
 
     public static void checkPolicy(String document) throws RequestException {

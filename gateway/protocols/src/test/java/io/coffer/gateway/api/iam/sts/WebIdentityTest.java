@@ -7,6 +7,7 @@ import static io.coffer.gateway.api.iam.sts.StsFixture.allowing;
 import static io.coffer.gateway.api.iam.sts.StsFixture.policy;
 import static io.coffer.gateway.api.iam.sts.StsFixture.session;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.coffer.common.metadata.account.Account;
@@ -75,6 +76,18 @@ final class WebIdentityTest {
 
         sts.assertRefused(assume(bySubject, token), DENIED, "trust policy");
         assertThat(sts.works(session(assume(byProject, token)))).isTrue();
+    }
+
+    @Test
+    void aTrustPolicyForAPublicServiceMustNameItsCustomer() throws Exception {
+        String trust =
+                "'Effect':'Allow','Action':'sts:%s','Principal':{'Federated':'arn:aws:iam::%s:oidc-provider/gitlab.com'}"
+                        .formatted(ACTION, STAFF.id());
+
+        assertThatThrownBy(() -> sts.role(STAFF, "open", trust)).hasMessageContaining("every customer of");
+        Role role =
+                sts.role(STAFF, "ours", trust + ",'Condition':{'StringLike':{'gitlab.com:sub':'project_path:shop/*'}}");
+        assertThat(role.trustPolicy()).contains("shop");
     }
 
     @Test
