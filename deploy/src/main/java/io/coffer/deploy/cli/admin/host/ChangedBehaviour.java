@@ -94,7 +94,8 @@ final class ChangedBehaviour {
                         + " 'coffer admin delivery links BUCKET' and 'delivery keys BUCKET' name the creators. Replace those of people who have left");
         addNamed(
                 published,
-                "a denial in a bucket's policy also binds the visitors of its public delivery host. Check the policies of the buckets %s");
+                "a denial in a bucket's policy also binds the visitors of its public delivery host, and the individual setting"
+                        + " s3.public-access=deny closes that host to them. Check the settings and policies of the buckets %s");
         addNamed(
                 unread,
                 "links need the present rights of their creators, and these buckets were not checked for links: %s");

@@ -123,10 +123,29 @@ public final class DeliveryAccess {
         if (owner.blocksPublic()) {
             return State.blockedBy("the bucket's account");
         }
+        Switches.Position<?> denial = individualDenial(switches);
+        if (denial != null) {
+            return new State(
+                    Choices.DeliveryPolicy.SIGNED,
+                    "The bucket's delivery.policy public acts as signed, because s3.public-access is deny, set by "
+                            + denial.source() + ".");
+        }
         return hasOwnBlock(bucket, switches) ? State.blockedBy("the bucket") : State.PUBLIC;
     }
 
-    /** Where a higher level denies public access through S3, every bucket is given a block, which then says nothing of its owner's will. */
+    /**
+     * Finds an individual setting that denies public access, even beneath the profile of a lower level. The denial of a profile does not count,
+     * because the providers that profiles imitate close S3 and publish through their delivery hosts.
+     */
+    private static Switches.@Nullable Position<?> individualDenial(Switches switches) {
+        Switches.Position<Choices.PublicAccessMode> position = switches.position(Switch.PUBLIC_ACCESS);
+        while (position != null && !position.profile().isEmpty()) {
+            position = position.beneath();
+        }
+        return position != null && position.value() == Choices.PublicAccessMode.DENY ? position : null;
+    }
+
+    /** Where the profile of a higher level denies public access through S3, every bucket is given a block, which then says nothing of its owner's will. */
     private static boolean hasOwnBlock(Bucket bucket, Switches switches) {
         boolean imposed = PublicBlocks.isDenied(switches)
                 && switches.position(Switch.PUBLIC_ACCESS).level() != Level.BUCKET;

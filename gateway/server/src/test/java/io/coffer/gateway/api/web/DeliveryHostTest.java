@@ -46,7 +46,6 @@ final class DeliveryHostTest extends DeliveryFixture {
     @Test
     void everySwitchThatClosesTheHostIsNamed() {
         policy("public");
-        set("accounts/lab", "s3.public-access", "deny");
         set("buckets/media", "s3.access-mode", "cdn-origin");
         has(get(ONE), 200, "0123456789");
 
@@ -82,10 +81,29 @@ final class DeliveryHostTest extends DeliveryFixture {
                 "<PublicAccessBlockConfiguration><BlockPublicPolicy>true</BlockPublicPolicy></PublicAccessBlockConfiguration>");
         says(get(ONE), 403, "block of the bucket makes");
 
-        set("buckets/media", "s3.public-access", "deny");
+        tls = "1.3";
+        asRoot("PATCH buckets/media/profile {'profile':'kontenum'}");
+        aSecondPasses();
         says(get(ONE), 403, "block of the bucket makes");
-        asRoot("PATCH buckets/media/profile {'unset':'s3.public-access'}");
+        asRoot("PATCH accounts/lab/profile {'profile':'kontenum'}");
+        asRoot("PATCH buckets/media/profile {'profile':''}");
+        aSecondPasses();
+        has(get(ONE), 200, "0123456789");
+    }
+
+    @Test
+    void anOwnerCannotPublishWhereTheOperatorDeniesPublicAccess() {
+        tls = "1.3";
+        policy("public");
         set("accounts/lab", "s3.public-access", "deny");
+        says(get(ONE), 403, "s3.public-access is deny, set by the account");
+        has(get(link("'key':'a/one.txt'")), 200, "0123456789");
+
+        call("PATCH buckets/media/profile {'profile':'kontenum'}");
+        aSecondPasses();
+        says(get(ONE), 403, "s3.public-access is deny, set by the account");
+
+        set("accounts/lab", "s3.public-access", "allow");
         has(get(ONE), 200, "0123456789");
     }
 
