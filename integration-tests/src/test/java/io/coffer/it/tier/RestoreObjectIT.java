@@ -69,6 +69,39 @@ class RestoreObjectIT {
     }
 
     @Test
+    void noBytesMoveToAPlaceWhereALifecycleRuleWouldDeleteThem() throws Exception {
+        String remote = store.newBucket();
+        admin(store, "tier add EARLIER --at self/" + remote + "/earlier");
+        store.s3()
+                .putBucketLifecycleConfiguration(put -> put.bucket(remote)
+                        .lifecycleConfiguration(rules -> rules.rules(rule -> rule.status("Enabled")
+                                .filter(all -> all.prefix(""))
+                                .expiration(after -> after.days(30_000)))));
+
+        RawResponse later = store.admin("PUT", "/v1/tiers/LATER")
+                .body("{\"place\":\"self/" + remote + "/later\"}")
+                .send();
+        assertThat(later.text()).contains("would delete the only copy");
+        assertThat(TierSetup.tier(store, "LATER").isMissingNode()).isTrue();
+
+        byte[] bytes = bytes("k", LARGE);
+        TierSetup.put(store, bucket, "k", bytes, "EARLIER");
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(TierSetup.tier(store, "EARLIER").toString()).contains("would delete the only copy"));
+        for (String key : TierSetup.keys(store, remote)) {
+            if (!key.endsWith(".json")) {
+                store.s3().deleteObject(delete -> delete.bucket(remote).key(key));
+            }
+        }
+        assertHas(store, bucket, "k", bytes);
+
+        store.s3().deleteBucketLifecycle(delete -> delete.bucket(remote));
+        awaitNoBacklog(store);
+        assertHas(store, bucket, "k", bytes);
+    }
+
+    @Test
     void anArchivedObjectIsReadAndCopiedOnlyAfterItsRestore() {
         byte[] bytes = bytes("k", 6 << 20);
         putInParts(store, bucket, "k", bytes, "GLACIER");

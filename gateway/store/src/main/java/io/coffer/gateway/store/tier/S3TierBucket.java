@@ -24,6 +24,7 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 
 /** The place of a tier in an S3 store. */
 public final class S3TierBucket implements TierBucket {
@@ -71,7 +72,7 @@ public final class S3TierBucket implements TierBucket {
     @Override
     public void put(String name, Content content) throws RemoteException, RequestException {
         Duration timeout = READ_TIMEOUT.plusSeconds(content.length() / MIN_BYTES_PER_SECOND);
-        call(s3 -> s3.putObject(
+        PutObjectResponse answer = call(s3 -> s3.putObject(
                 put -> put.bucket(tier.bucket())
                         .key(tier.prefix() + name)
                         .contentMD5(content.md5Base64())
@@ -79,6 +80,15 @@ public final class S3TierBucket implements TierBucket {
                         .storageClass(content.remoteClass().isEmpty() ? null : content.remoteClass())
                         .overrideConfiguration(call -> call.apiCallAttemptTimeout(timeout)),
                 RequestBody.fromContentProvider(content.body()::get, content.length(), "application/octet-stream")));
+        // A recovery must be able to claim the place, in order to fetch the objects that are left.
+        if (expires(answer) && !name.equals(TierOwner.NAME)) {
+            throw new RemoteException(EXPIRING);
+        }
+    }
+
+    /** The answer to a write announces an expiry without any further permission. */
+    private static boolean expires(PutObjectResponse answer) {
+        return answer.expiration() != null && answer.expiration().contains("expiry-date");
     }
 
     @Override
@@ -239,23 +249,22 @@ public final class S3TierBucket implements TierBucket {
     /** The answer to a write shows versioning without any further permission. */
     @Override
     public Versioning testVersioning() throws RemoteException, RequestException {
-        String version = call(s3 -> s3.putObject(
-                        put -> put.bucket(tier.bucket())
-                                .key(tier.prefix() + PROBE)
-                                .contentMD5(MD5_OF_NOTHING),
-                        RequestBody.empty()))
-                .versionId();
+        PutObjectResponse answer = call(s3 -> s3.putObject(
+                put -> put.bucket(tier.bucket()).key(tier.prefix() + PROBE).contentMD5(MD5_OF_NOTHING),
+                RequestBody.empty()));
+        String version = answer.versionId();
         if (version == null
                 || version.equals("null")
                 || !remotes.client(tier.remote()).mayKeepVersions(tier.bucket())) {
             deleteCurrent(PROBE);
-            return new Versioning(false, "");
+            return new Versioning(false, expires(answer), "");
         }
         try {
             call(s3 -> s3.headObject(head ->
                     head.bucket(tier.bucket()).key(tier.prefix() + PROBE).versionId(version)));
             return new Versioning(
                     true,
+                    expires(answer),
                     versionsOf(PROBE).deleteAll(clock.millis())
                             ? ""
                             : "the bucket has a default retention, so deletions would free no space there");
@@ -265,6 +274,7 @@ public final class S3TierBucket implements TierBucket {
             }
             return new Versioning(
                     true,
+                    expires(answer),
                     "the bucket has versioning, so its key needs s3:ListBucketVersions, s3:GetObjectVersion and s3:DeleteObjectVersion, and it must have no default retention: "
                             + e.getMessage());
         }

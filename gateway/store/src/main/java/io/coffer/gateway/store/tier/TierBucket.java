@@ -10,6 +10,9 @@ import java.util.function.Supplier;
 
 /** The objects below the prefix of a remote tier. Names are given without that prefix. Thread-safe; blocks. */
 public interface TierBucket {
+    /** The reason for refusing a place whose objects the remote would delete by itself. */
+    String EXPIRING =
+            "a lifecycle rule of the remote bucket expires objects under the tier's prefix, and would delete the only copy; remove that rule";
 
     /**
      * An object in a listing.
@@ -58,9 +61,10 @@ public interface TierBucket {
     /**
      * The result of a test for versioning.
      *
+     * @param expires whether a lifecycle rule of the bucket would have deleted the test's object
      * @param obstacle the reason why the versions of the bucket cannot be read and deleted; empty if they can, or if it has none
      */
-    record Versioning(boolean isEnabled, String obstacle) {}
+    record Versioning(boolean isEnabled, boolean expires, String obstacle) {}
 
     Versioning testVersioning() throws RemoteException, RequestException;
 

@@ -139,6 +139,9 @@ public final class Tiers implements Measured {
             return asConfigured(defined, tier);
         }
         TierBucket.Versioning found = bucketOf(defined).testVersioning();
+        if (found.expires() && !isTakenOver) {
+            throw new RemoteException(TierBucket.EXPIRING);
+        }
         String obstacle = found.obstacle();
         if (obstacle.isEmpty()) {
             return asConfigured(defined, tier.withVersioned(found.isEnabled()));

@@ -193,7 +193,7 @@ public final class MemoryTierBucket implements TierBucket {
 
     @Override
     public Versioning testVersioning() {
-        return new Versioning(hasObjectLock, obstacleToVersions);
+        return new Versioning(hasObjectLock, false, obstacleToVersions);
     }
 
     @Override
