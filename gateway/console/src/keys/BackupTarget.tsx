@@ -48,7 +48,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
     name === "veeam" ? features?.objectLock !== false : options?.longestSeconds !== 0;
   const program = form.values.program || Object.keys(PROGRAMS).find(possible) || "restic";
   const locks = program === "veeam";
-  const hasWindow = !locks || (!!options?.bounded && options.longestSeconds > 0);
+  const hasWindow = !locks || (!!options && options.longestSeconds > 0);
   const quotaBytes = options?.quota && quota.trim() ? parseSize(quota.trim()) : undefined;
   const badQuota = quotaBytes !== undefined && !quotaBytes;
   const body = { bucket, program, account, window: (hasWindow && window) || undefined, quotaBytes, existing };

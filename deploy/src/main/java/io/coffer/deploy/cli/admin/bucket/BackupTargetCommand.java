@@ -36,8 +36,7 @@ public final class BackupTargetCommand extends Noun {
     @Option(
             names = "--window",
             paramLabel = "LENGTH",
-            description =
-                    "The recovery window. Default: that of the bucket or the profile, or else 14d. In a store from before 0.5.0, Veeam gets none until you harden it.")
+            description = "The recovery window. Default: that of the bucket or the profile, or else 14d.")
     private @Nullable String window;
 
     @Option(

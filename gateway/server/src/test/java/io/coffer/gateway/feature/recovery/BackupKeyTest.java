@@ -252,12 +252,8 @@ final class BackupKeyTest extends RecoveryFixture {
     }
 
     @Test
-    void aTargetOfVeeamGetsAWindowInAStoreWithBounds() throws Exception {
+    void aTargetOfVeeamGetsAWindowEvenInAStoreWithoutBounds() throws Exception {
         String veeam = "POST backup-targets {'program':'veeam','bucket':'%s'}";
-        assertThat(values(call(lab, veeam.formatted("older")), "windowSeconds")).containsExactly("0");
-        assertThat(call(operator, "GET hardening").toString()).contains("\"names\":[\"older\"]");
-
-        call(operator, "POST backup-target-bounds");
         Client server = target("vault", "veeam");
         assertThat(values(call(lab, "GET buckets/vault/window"), "lengthSeconds"))
                 .containsExactly("1209600");
@@ -271,6 +267,7 @@ final class BackupKeyTest extends RecoveryFixture {
         JsonNode limited = call(ann, veeam.formatted("limited"));
         assertThat(values(limited, "windowSeconds")).containsExactly("0");
         assertThat(limited.path("warnings").toString()).contains("has no recovery window");
+        assertThat(call(operator, "GET hardening").toString()).contains("\"names\":[\"limited\"]");
     }
 
     @Test

@@ -78,7 +78,7 @@ public record BackupTargetRoutes(
             @Meaning("Whether the caller may set the bucket's quota.")
             boolean quota,
 
-            @Meaning("Whether a new target gets a quota and a longest lock by default, and that of Veeam a window.")
+            @Meaning("Whether a new target gets a quota and a longest lock by default.")
             boolean bounded,
 
             @Meaning("By program, with YOUR_ACCESS_KEY and YOUR_SECRET_KEY.")
@@ -127,7 +127,7 @@ public record BackupTargetRoutes(
                                         "This account itself gets the bucket and the key. Default: the caller."),
                                 Field.name(
                                         "window",
-                                        "The least recovery window. Default: that of the bucket or the profile, or else 14d. Veeam gets that only in a store with bounds, and if the caller may set it."),
+                                        "The least recovery window. Default: that of the bucket or the profile, or else 14d. Veeam gets that only if the caller may set it."),
                                 Field.amount(
                                         "quotaBytes",
                                         "The quota of the bucket. Default in a store with bounds: four fifths of the free space."),
@@ -350,7 +350,7 @@ public record BackupTargetRoutes(
             throws AdminException, RefusedException, RequestException {
         if (locks
                 && !request.has("window")
-                && (!targets.areBounded() || longest.isZero() || !steps.isOpen(request.caller(), SET_WINDOW, name))) {
+                && (longest.isZero() || !steps.isOpen(request.caller(), SET_WINDOW, name))) {
             return Duration.ZERO;
         }
         Duration given = Duration.ofMillis(
@@ -393,7 +393,7 @@ public record BackupTargetRoutes(
         parts.buckets().settle(stored);
         ProgramLines.Endpoint endpoint = endpoint(request, bucket.region());
         warnings.addAll(checks().warnings(program, stored, endpoint.address()));
-        if (window == 0 && targets.areBounded()) {
+        if (window == 0) {
             warnings.add("The bucket has no recovery window, so it cannot be rolled back after an attack.");
         }
         if (authority.get().isPresent() && addresses.namesOneHost()) {
