@@ -89,6 +89,8 @@ public enum Refusal {
     READ_ONLY_VIEW,
     /** The bucket has MFA delete, and the command comes without a one-time code. */
     MFA_REQUIRED,
+    /** The stored bytes of the object are one of Swift's manifests, and not its content. */
+    SEGMENTED_OBJECT,
     /** The disk that holds the metadata is nearly full. */
     NO_SPACE;
 

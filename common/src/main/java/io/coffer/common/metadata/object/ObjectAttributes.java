@@ -31,6 +31,9 @@ public record ObjectAttributes(
         VersionLock lock,
         @Nullable AccessControlList acl,
         @Nullable Encryption encryption) {
+    /** The entry of {@link #headers} that marks the manifest of one of Swift's large objects. */
+    public static final String SWIFT_MANIFEST = "swift-manifest";
+
     public static final ObjectAttributes EMPTY = new ObjectAttributes(Map.of(), Map.of());
 
     /** The user metadata in which rclone and Swift's clients keep the time of a file, as seconds since 1970 with an optional fraction. */

@@ -50,6 +50,9 @@ final class AppendRules {
         LockRules.requirePossible(scope, c.attributes().lock());
         KeyVersions versions = new KeyVersions(scope, c.key());
         StoredVersion current = versions.current();
+        if (current != null) {
+            refuseManifest(tx, current);
+        }
         Conditions.check(c.condition(), current);
         long size = current == null ? 0 : current.size();
         if (c.offset() >= 0 && c.offset() != size) {
@@ -73,6 +76,14 @@ final class AppendRules {
                 version.size(),
                 version.modifiedMillis(),
                 version.checksum());
+    }
+
+    /** The bytes of a manifest are not its content, so no other bytes may be joined to them. */
+    static void refuseManifest(Transaction tx, StoredVersion version) throws RefusedException {
+        if (version.attributes().headers().containsKey(ObjectAttributes.SWIFT_MANIFEST)
+                && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6)) {
+            throw new RefusedException(Refusal.SEGMENTED_OBJECT);
+        }
     }
 
     private static StoredVersion first(PartitionScope scope, KeyVersions versions, AppendObject c, Content added)

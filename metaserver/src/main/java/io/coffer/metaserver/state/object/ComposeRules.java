@@ -29,6 +29,7 @@ final class ComposeRules {
         Sum sum = new Sum();
         for (ComposeSource source : c.sources()) {
             StoredVersion found = find(scope, source);
+            AppendRules.refuseManifest(tx, found);
             sum.add(source, found, ChainRules.parts(found), c.attributes().encryption());
             Revisits.noteMove(scope, source.key(), c.key());
         }

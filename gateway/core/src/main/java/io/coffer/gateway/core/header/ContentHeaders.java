@@ -19,7 +19,7 @@ public final class ContentHeaders {
     public static final String WEBSITE_REDIRECT = "x-amz-website-redirect-location";
 
     /** The stored name that marks the manifest of one of Swift's large objects. S3 clients can neither see nor send it. */
-    public static final String SWIFT_MANIFEST = "swift-manifest";
+    public static final String SWIFT_MANIFEST = ObjectAttributes.SWIFT_MANIFEST;
 
     /** The response header that marks the refusal of a manifest, because the response to HEAD has no error code. */
     public static final String SEGMENTED = "x-coffer-segmented";
@@ -138,8 +138,13 @@ public final class ContentHeaders {
      */
     public static void refuseManifest(ObjectAttributes attributes) throws RequestException {
         if (attributes.headers().containsKey(SWIFT_MANIFEST)) {
-            throw new RequestException(RequestError.INVALID_OBJECT_STATE, IS_SEGMENTED).withHeader(SEGMENTED, "true");
+            throw segmented();
         }
+    }
+
+    /** The error of {@link #refuseManifest}. */
+    public static RequestException segmented() {
+        return new RequestException(RequestError.INVALID_OBJECT_STATE, IS_SEGMENTED).withHeader(SEGMENTED, "true");
     }
 
     /** Gives a copy the manifest mark of its source, whose bytes it has. */

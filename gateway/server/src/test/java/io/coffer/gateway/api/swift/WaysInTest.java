@@ -1,8 +1,10 @@
 package io.coffer.gateway.api.swift;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.gateway.MemoryGateways;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.sftp.SftpSession;
@@ -10,6 +12,7 @@ import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.IdentityPolicy;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.metaserver.memory.Interceptor;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -85,6 +88,27 @@ class WaysInTest extends SwiftFixture {
 
         team.put(object, "", "X-Copy-From", object);
         assertThat(s3.ok("GET", object, "").text()).isEqualTo("abcdef");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"append", "compose"})
+    void aManifestThatArrivesJustBeforeTheCommitIsRefusedToo(String way) {
+        s3.ok("PUT", "/plain", "", "x-amz-object-ownership", "BucketOwnerEnforced");
+        s3.ok("PUT", "/plain/file", "plain");
+        store.metadata.intercept(Interceptor.before(_ -> {
+                    store.metadata.intercept(Interceptor.NONE);
+                    assertThatCode(() -> team.put("/plain/file", "", "X-Object-Manifest", "box/parts/"))
+                            .doesNotThrowAnyException();
+                })
+                .when(call -> call.message() instanceof ObjectCommand.AppendObject
+                        || call.message() instanceof ObjectCommand.ComposeObject));
+
+        FakeExchange answer = s3.send(
+                "PUT",
+                "/plain/file?" + way,
+                "<ComposeRequest><Component><Name>file</Name></Component></ComposeRequest>");
+
+        assertThat(answer.text()).contains("InvalidObjectState");
     }
 
     @Test

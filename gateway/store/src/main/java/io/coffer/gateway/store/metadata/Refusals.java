@@ -4,6 +4,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 
 /** Maps every refusal of a metadata group to its S3 error. */
 public final class Refusals {
@@ -48,6 +49,7 @@ public final class Refusals {
             case TOKEN_REUSED -> new RequestException(RequestError.IDEMPOTENCY_PARAMETER_MISMATCH);
             case WRONG_OFFSET -> new RequestException(RequestError.INVALID_WRITE_OFFSET);
             case TOO_MANY_PARTS -> new RequestException(RequestError.TOO_MANY_PARTS);
+            case SEGMENTED_OBJECT -> ContentHeaders.segmented();
             case SIZE_MISMATCH, INVALID_APPEND -> new RequestException(RequestError.INVALID_REQUEST, refused.detail());
             case EXTENT_TOO_OLD -> new RequestException(RequestError.REQUEST_TIMEOUT);
             // Where there are other metaservers, one with room leads in a moment: SDKs come back for SlowDown.

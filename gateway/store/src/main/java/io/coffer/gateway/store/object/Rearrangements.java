@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -83,6 +84,10 @@ record Rearrangements(
     /** InvalidObjectState for a source that is one of Swift's manifests, or whose bytes a remote archive has yet to restore. */
     private void requireReadable(Bucket bucket, List<ComposeSource> sources) throws RequestException {
         RemoteExtents tiers = reader.extents().tiers();
+        // From cluster version 9 on, the command itself refuses a manifest.
+        if (!tiers.hasArchives() && metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+            return;
+        }
         for (ComposeSource source : sources) {
             try {
                 ObjectVersion version = lookup.locate(bucket, source.key(), source.version(), ByteSelection.NONE)

@@ -20,6 +20,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.split.RenameHold;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -216,6 +217,7 @@ public final class Transfers {
             ObjectVersion version = lookup.locate(bucket, source.key(), source.version(), ByteSelection.NONE)
                     .version();
             if (!version.deleteMarker()) {
+                ContentHeaders.refuseManifest(version.attributes());
                 return lookup.withBytes(bucket, version);
             }
         } catch (RefusedException e) {

@@ -142,6 +142,7 @@ public final class AdminException extends Exception {
                     OBJECT_LOCKED,
                     WRONG_OFFSET,
                     INVALID_APPEND,
+                    SEGMENTED_OBJECT,
                     SOURCE_CONDITION_FAILED,
                     TOKEN_REUSED ->
                 new AdminException(409, "Refused", "the metadata refuse it: " + refused.getMessage());
