@@ -11,6 +11,7 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.tier.LockSettings;
@@ -18,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +118,35 @@ final class LongReadsTest extends SplitFixture {
 
         assertThat(received.toByteArray()).isEqualTo(dump);
         assertThat(pass(6)).isEqualTo(EXTENTS);
+    }
+
+    @Test
+    void aDownloadOfSeveralRequestsKeepsItsVersionWhileItGoesOn() throws Exception {
+        VersionCheck any = new VersionCheck() {
+            @Override
+            public RequestException deleteMarker(ObjectVersion marker, VersionSelector asked) {
+                throw new AssertionError();
+            }
+
+            @Override
+            public void require(ObjectVersion found) {}
+        };
+        ResumableRead read = new ResumableRead();
+        service.resume(bucket, "dump", read, new ByteSelection.Range(0, LENGTH), any);
+        write(bucket, "dump", 1, plain);
+
+        for (int offset : new int[] {LENGTH / 2, 7, LENGTH - 1}) {
+            assertThat(pass(10)).isZero();
+            ObjectReply found = service.resume(bucket, "dump", read, new ByteSelection.Range(offset, LENGTH), any);
+            try (SourceBody body = downloads.source(bucket, "dump", found, null)) {
+                ByteArrayOutputStream received = new ByteArrayOutputStream();
+                for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+                    received.writeBytes(bytes(piece));
+                }
+                assertThat(received.toByteArray()).isEqualTo(Arrays.copyOfRange(dump, offset, LENGTH));
+            }
+        }
+        assertThat(pass(16)).isEqualTo(EXTENTS);
     }
 
     @Test

@@ -3,12 +3,13 @@ package io.coffer.gateway.api.sftp;
 import io.coffer.gateway.api.files.FileEntry;
 import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.api.files.FileException.Reason;
+import io.coffer.gateway.store.object.ResumableRead;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** One handle of an open file, which it may share with other handles of its session. Used by one thread. */
 final class FileHandle implements Handle {
-    private final S3Client s3;
+    private final Login login;
     private final SessionMemory memory;
     private final OpenFile file;
 
@@ -20,8 +21,8 @@ final class FileHandle implements Handle {
     /** Whether its close must store the file, even if other handles still write it. */
     private boolean hasWritten;
 
-    FileHandle(S3Client s3, SessionMemory memory, OpenFile file, OpenFile.@Nullable Mode mode) {
-        this.s3 = s3;
+    FileHandle(Login login, SessionMemory memory, OpenFile file, OpenFile.@Nullable Mode mode) {
+        this.login = login;
         this.memory = memory;
         this.file = file;
         this.mode = mode;
@@ -47,6 +48,11 @@ final class FileHandle implements Handle {
     byte[] readStored(FileEntry stored, long offset, int length) throws FileException {
         if (download == null || !download.isOf(file.path(), stored)) {
             endStream();
+            ResumableRead read = new ResumableRead();
+            S3Client s3 = login.running((request, operation) -> {
+                request.notes().isPartOf(read);
+                return operation.run();
+            });
             download = new Download(s3, file.path(), stored, memory);
         }
         return download.read(offset, length);

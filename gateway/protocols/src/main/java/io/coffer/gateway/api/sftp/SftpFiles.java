@@ -73,7 +73,7 @@ final class SftpFiles implements AutoCloseable {
             file = join(path, target);
             file.requireReadable();
         }
-        return handles.add(new FileHandle(s3, memory, file, null));
+        return handles.add(new FileHandle(login, memory, file, null));
     }
 
     String openForWriting(SftpPath path, OpenFile.Mode mode) throws FileException {
@@ -100,7 +100,7 @@ final class SftpFiles implements AutoCloseable {
             // Their bytes are gone, and their close must not store the half of another upload.
             handles.handlesOf(file).forEach(earlier -> earlier.setWritten(false));
         }
-        FileHandle handle = new FileHandle(s3, memory, file, mode);
+        FileHandle handle = new FileHandle(login, memory, file, mode);
         handle.setWritten(mode.truncate() || (file.isChanged() && !wasChanged));
         return handles.add(handle);
     }

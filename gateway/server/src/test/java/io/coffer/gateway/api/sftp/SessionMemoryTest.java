@@ -10,6 +10,7 @@ import io.coffer.gateway.access.share.MemoryLease;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.api.files.FileEntry;
+import io.coffer.gateway.api.files.FileException;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.sender.Identity;
@@ -78,6 +79,34 @@ class SessionMemoryTest {
             assertThat(held(pools)).isEqualTo(heap == 0 ? 0 : 4L * text.length());
         }
         assertThat(held(pools)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PUT", "DELETE"})
+    void aDownloadThatStartsAnotherRequestKeepsItsVersion(String method) throws IOException {
+        String text = IntStream.range(0, 1500).mapToObj(Integer::toString).collect(Collectors.joining());
+        s3.ok("PUT", "/box", "");
+        s3.ok("PUT", "/box?versioning", "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+        s3.ok("PUT", "/box/file", text);
+        try (SftpFiles files = session(SessionMemory.Pools.of(0))) {
+            String handle = files.openForReading(new SftpPath("box", "file"));
+            files.read(handle, 3000, 100);
+            s3.ok(method, "/box/file", method.equals("PUT") ? "newer" : "");
+            for (int offset : List.of(2000, 7, text.length() - 100)) {
+                assertThat(files.read(handle, offset, 100))
+                        .asString(StandardCharsets.UTF_8)
+                        .isEqualTo(text.substring(offset, offset + 100));
+            }
+
+            s3.ok(
+                    "PUT",
+                    "/box?policy",
+                    MemoryGateways.policy(
+                            "{'Effect':'Deny','Principal':'*','Action':'s3:GetObject','Resource':'arn:aws:s3:::box/*'}"));
+            assertThatThrownBy(() -> files.read(handle, 0, 100))
+                    .isInstanceOfSatisfying(
+                            FileException.class, e -> assertThat(e.reason()).isEqualTo(FileException.Reason.DENIED));
+        }
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.core.xml.DeleteResult;
+import io.coffer.gateway.store.object.ResumableRead;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,6 +25,7 @@ public final class RequestNotes {
     private List<DeleteResult.Outcome> deletions = List.of();
     private @Nullable Long fileTime;
     private boolean joinsSegments;
+    private @Nullable ResumableRead resumable;
     private @Nullable Consumer<ObjectVersion> listed;
 
     /**
@@ -85,6 +87,15 @@ public final class RequestNotes {
 
     public boolean joinsSegments() {
         return joinsSegments;
+    }
+
+    /** Another protocol reads an open file through several requests. */
+    public void isPartOf(ResumableRead read) {
+        resumable = read;
+    }
+
+    public @Nullable ResumableRead resumable() {
+        return resumable;
     }
 
     /** Another protocol gives the object of a completed upload the time of its file, in seconds since 1970. */

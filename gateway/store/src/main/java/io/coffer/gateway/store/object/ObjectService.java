@@ -168,6 +168,13 @@ public final class ObjectService {
         return lookup.checked(bucket, key, version, selection, check);
     }
 
+    /** Like {@link #get}, for the version with which a download has begun. That is the latest one at its first request. */
+    public ObjectReply resume(
+            Bucket bucket, String key, ResumableRead read, ByteSelection.Range range, VersionCheck check)
+            throws RequestException {
+        return read.find(new ResumableRead.Parts(metadata, lookup, reader), bucket, key, range, check);
+    }
+
     /** Like {@link #get}, for the metadata alone. */
     public ObjectVersion head(Bucket bucket, String key, VersionSelector version, VersionCheck check)
             throws RequestException {

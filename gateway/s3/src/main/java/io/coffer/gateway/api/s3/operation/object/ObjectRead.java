@@ -33,6 +33,7 @@ import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.object.ResumableRead;
 import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.tier.Restores;
 import java.util.List;
@@ -179,7 +180,10 @@ final class ObjectRead {
     /** Looks a version up and makes every check that depends on it. */
     private Checked lookUp(Request request, Bucket bucket, VersionSelector version, ByteSelection selection)
             throws RequestException {
-        ObjectReply reply = objects.get(bucket, request.key(), version, selection, new PermittedVersion(request));
+        ResumableRead resumable = request.notes().resumable();
+        ObjectReply reply = resumable != null && selection instanceof ByteSelection.Range range
+                ? objects.resume(bucket, request.key(), resumable, range, new PermittedVersion(request))
+                : objects.get(bucket, request.key(), version, selection, new PermittedVersion(request));
         ObjectVersion found = reply.version();
         request.notes().reads(found);
         if (!request.notes().joinsSegments()) {
