@@ -206,6 +206,11 @@ final class UndoAttackTest {
                 "account create lab",
                 "user create bob --account lab",
                 "policy attach AdministratorAccess --user bob --account lab");
+        json(
+                ROOT,
+                "user create carl --account lab",
+                "user create dora --account lab",
+                "group create staff --account lab");
         Key leaked = Key.of(json(ROOT, "key create --account lab --user bob"));
         Key older = Key.of(json(ROOT, "key create --account lab --user bob"));
         await().until(() -> Instant.now().isAfter(created(older).plusMillis(5)));
@@ -215,7 +220,19 @@ final class UndoAttackTest {
         Path ssh = Files.writeString(
                 directory.resolve("thief.pub"),
                 "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl");
-        json(leaked, "ssh-key add bob " + ssh);
+        Path trust = Files.writeString(
+                directory.resolve("trust.json"),
+                "{'Statement':{'Effect':'Allow','Principal':{'AWS':'*'},'Action':'sts:AssumeRole'}}"
+                        .replace('\'', '"'));
+        json(
+                leaked,
+                "ssh-key add bob " + ssh,
+                "ssh-key add carl " + ssh,
+                "policy attach AdministratorAccess --group staff",
+                "role create door " + trust,
+                "policy attach AdministratorAccess --role door");
+        String explain = "explain s3:ListAllMyBuckets * --account lab --role door --json";
+        assertThat(run(ROOT, explain).out()).doesNotContain("undo-attack");
         Key elsewhere = Key.of(json(ROOT, "account create shop", "key create --account shop"));
 
         assertThat(run(host, "undo-attack --yes --key " + leaked.id()).err()).contains("give --since");
@@ -227,8 +244,14 @@ final class UndoAttackTest {
                 .containsExactly(false, false, false, true, true);
         assertThat(json(ROOT, "user show support --account lab").path("enabled").asBoolean())
                 .isFalse();
-        assertThat(json(ROOT, "ssh-key list bob --account lab").findValues("id"))
-                .isEmpty();
+        for (String user : List.of("bob", "carl")) {
+            assertThat(json(ROOT, "ssh-key list " + user + " --account lab").findValues("id"))
+                    .isEmpty();
+        }
+        assertThat(run(ROOT, explain).out()).contains("undo-attack");
+        assertThat(done.err())
+                .contains("the group staff of lab", "the user carl of lab")
+                .doesNotContain("dora");
     }
 
     @Test

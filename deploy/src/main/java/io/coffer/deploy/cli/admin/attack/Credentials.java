@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The credentials that a thief has or may have created, and the calls that end them. Only SSH keys are deleted. */
+/** The credentials that a thief has or may have created, and the calls that end them. Only SSH keys are deleted. It also finds the identities that the thief may have changed. */
 final class Credentials {
     /** A stolen session may have been in use for so long before the losses. */
     private static final Duration LONGEST_SESSION = Duration.ofHours(36);
@@ -27,6 +27,14 @@ final class Credentials {
     private static final int NAMED_EARLIER = 10;
     private static final int MAX_ROUNDS = 5;
     private static final String EVERYWHERE = "";
+    private static final Map<String, String> LONG_PAGES = Map.of("limit", Integer.toString(AdminRequest.MAX_LIMIT));
+
+    /** A role cannot be disabled, so it gets an inline policy of this name, which also binds its open sessions. */
+    private static final String BLOCK = "undo-attack";
+
+    private static final Map<String, ?> DENY_ALL = Map.of(
+            "document",
+            Map.of("Version", "2012-10-17", "Statement", Map.of("Effect", "Deny", "Action", "*", "Resource", "*")));
 
     private final AdminClient client;
     private final String ownKey;
@@ -38,14 +46,16 @@ final class Credentials {
     private final Set<String> succeeded = new HashSet<>();
     private final Set<String> earlier = new LinkedHashSet<>();
     private final Set<String> operators = new HashSet<>();
+    private final Set<String> changed = new LinkedHashSet<>();
     private final Set<String> withPassword = new LinkedHashSet<>();
 
     /** The moments from which on credentials are suspect, by the id of their account or by {@link #EVERYWHERE}. */
     private final Map<String, Instant> suspect = new LinkedHashMap<>();
 
-    private record Call(String method, List<String> path) {
+    /** @param body empty for none */
+    private record Call(String method, List<String> path, Map<String, ?> body) {
         static Call post(String... path) {
-            return new Call("POST", List.of(path));
+            return new Call("POST", List.of(path), Map.of());
         }
     }
 
@@ -78,13 +88,22 @@ final class Credentials {
     /** Adds the accounts, users and keys that are newer than a moment. The store does not record their creators. */
     void addNewerThan(Instant moment) throws AdminFailure {
         suspect.merge(EVERYWHERE, moment, Credentials::earlierOf);
+        List<JsonNode> accounts = new ArrayList<>();
         eachEnabled(Map.of(), List.of("accounts"), account -> {
+            if (account.path("root").asBoolean() || !isSince(moment, text(account, "created"))) {
+                accounts.add(account);
+            }
             if (!account.path("root").asBoolean()) {
                 String name = "the account " + text(account, "name");
                 addIfNew(moment, account, name, Call.post("accounts", text(account, "accountId"), "disable"));
             }
         });
-        eachEnabled(Map.of(), List.of("users"), user -> addUserIfNew(moment, text(user, "account"), user));
+        for (JsonNode user : client.list(LONG_PAGES, "users")) {
+            addUser(moment, text(user, "account"), user);
+        }
+        for (JsonNode account : accounts) {
+            addRights(moment, text(account, "accountId"), text(account, "name"));
+        }
         eachEnabled(Map.of("users", "true"), List.of("keys"), key -> addKeyIfNew(moment, key));
     }
 
@@ -92,11 +111,12 @@ final class Credentials {
     private void addNewerThan(Instant moment, String accountId) throws AdminFailure {
         suspect.merge(accountId, moment, Credentials::earlierOf);
         String account = text(client.get("accounts", accountId), "name");
-        eachEnabled(Map.of(), List.of("accounts", accountId, "users"), user -> {
+        for (JsonNode user : client.list(LONG_PAGES, "accounts", accountId, "users")) {
             if (text(user, "operator").equals(OperatorRole.NONE.name())) {
-                addUserIfNew(moment, account, user);
+                addUser(moment, account, user);
             }
-        });
+        }
+        addRights(moment, accountId, account);
         eachEnabled(Map.of("account", accountId, "users", "true"), List.of("keys"), key -> {
             if (!isOfOperator(key)) {
                 addKeyIfNew(moment, key);
@@ -112,13 +132,56 @@ final class Credentials {
         return text(key, "reach").equals("operator");
     }
 
-    private void addUserIfNew(Instant moment, String account, JsonNode user) {
+    private void addUser(Instant moment, String account, JsonNode user) throws AdminFailure {
         String name = text(user, "name");
-        addIfNew(
-                moment,
-                user,
-                "the user " + name + " of " + account,
-                Call.post("accounts", account, "users", name, "disable"));
+        String label = "the user " + name + " of " + account;
+        if (user.path("enabled").asBoolean()) {
+            addIfNew(moment, user, label, Call.post("accounts", account, "users", name, "disable"));
+        }
+        if (!isSince(moment, text(user, "created")) && isSince(moment, text(user, "changed"))) {
+            noteChange(label);
+            addSshKeys(moment, account, name);
+        }
+    }
+
+    /** Blocks the new roles of an account, and notes its changed roles, groups and policies. */
+    private void addRights(Instant moment, String accountId, String account) throws AdminFailure {
+        for (JsonNode role : client.list(LONG_PAGES, "accounts", accountId, "roles")) {
+            String label = "the role " + text(role, "name") + " of " + account;
+            if (isSince(moment, text(role, "created"))) {
+                List<String> path =
+                        List.of("accounts", accountId, "roles", text(role, "name"), "inline-policies", BLOCK);
+                calls.put("block " + label + " with the inline policy " + BLOCK, new Call("PUT", path, DENY_ALL));
+            } else if (isSince(moment, text(role, "changed"))) {
+                noteChange(label);
+            }
+        }
+        for (JsonNode group : client.list(LONG_PAGES, "accounts", accountId, "groups")) {
+            if (isSince(moment, text(group, "changed"))) {
+                noteChange("the group " + text(group, "name") + " of " + account);
+            }
+        }
+        for (JsonNode policy : client.list(LONG_PAGES, "accounts", accountId, "policies")) {
+            if (isSince(moment, text(policy, "changed"))) {
+                noteChange("the policy " + text(policy, "name") + " of " + account);
+            }
+        }
+    }
+
+    /** Later searches would also find this command's own changes. */
+    private void noteChange(String label) {
+        if (tried.isEmpty()) {
+            changed.add(label);
+        }
+    }
+
+    /** @param time empty if the server does not tell it */
+    private static boolean isSince(Instant moment, String time) {
+        return !time.isEmpty() && isSince(moment, Instant.parse(time));
+    }
+
+    private static boolean isSince(Instant moment, Instant time) {
+        return !time.isBefore(moment.minusMillis(1));
     }
 
     private void addKeyIfNew(Instant moment, JsonNode key) {
@@ -158,13 +221,28 @@ final class Credentials {
         if (shown.path("hasPassword").asBoolean()) {
             withPassword.add(text(shown, "arn"));
         }
+        addSshKeys(moment, account, user);
+    }
+
+    private void addSshKeys(Instant moment, String account, String user) throws AdminFailure {
         for (JsonNode key : client.list(Map.of(), "accounts", account, "users", user, "ssh-keys")) {
-            if (!Instant.parse(text(key, "created")).isBefore(moment.minusMillis(1))) {
-                calls.put(
-                        "delete the SSH key " + text(key, "fingerprint") + " of " + user,
-                        new Call("DELETE", List.of("accounts", account, "users", user, "ssh-keys", text(key, "id"))));
+            if (isSince(moment, text(key, "created"))) {
+                List<String> path = List.of("accounts", account, "users", user, "ssh-keys", text(key, "id"));
+                calls.putIfAbsent(
+                        "delete the SSH key %s (%s) of %s".formatted(text(key, "fingerprint"), text(key, "id"), user),
+                        new Call("DELETE", path, Map.of()));
             }
         }
+    }
+
+    /** The users, groups, roles and policies that anybody has changed since the attack began. Their former state is unknown. */
+    Set<String> changed() {
+        return changed;
+    }
+
+    /** Whether the thief could do more than to use objects. */
+    boolean reachesIdentities() {
+        return !suspect.isEmpty();
     }
 
     /** The holders of stolen keys who have a password, which the thief may have set. */
@@ -204,7 +282,7 @@ final class Credentials {
                 .map(Instant::parse)
                 .max(Instant::compareTo)
                 .orElse(Instant.MIN);
-        if (!made.isBefore(moment.minusMillis(1))) {
+        if (isSince(moment, made)) {
             String task = "disable " + name;
             calls.put(task, call);
             if (succeeded.remove(task)) {
@@ -257,6 +335,7 @@ final class Credentials {
             steps.tell("The plan for the credentials:");
             calls.keySet().forEach(task -> steps.tell("  " + capitalised(task) + '.'));
         }
+        changed.forEach(name -> steps.tell("Check " + name + ", which has been changed since the attack began."));
         List<String> left = earlier.stream()
                 .filter(name -> !calls.containsKey("disable " + name))
                 .toList();
@@ -279,8 +358,7 @@ final class Credentials {
             for (Map.Entry<String, Call> call : calls.entrySet()) {
                 if (tried.add(call.getKey())) {
                     steps.take(call.getKey(), () -> {
-                        client.tell(
-                                call.getValue().method(), call.getValue().path().toArray(String[]::new));
+                        make(call.getValue());
                         succeeded.add(call.getKey());
                         return "Done: " + call.getKey() + '.';
                     });
@@ -303,6 +381,15 @@ final class Credentials {
                     return "";
                 });
             }
+        }
+    }
+
+    private void make(Call call) throws AdminFailure {
+        String[] path = call.path().toArray(String[]::new);
+        if (call.body().isEmpty()) {
+            client.tell(call.method(), path);
+        } else {
+            client.send(call.method(), call.body(), path);
         }
     }
 

@@ -81,7 +81,7 @@ public final class UndoAttackCommand extends Noun {
     private int run(AdminClient client, Steps steps) throws AdminFailure, InterruptedException {
         List<AttackedBucket> buckets = choose(client, steps);
         Credentials credentials = credentials(client, buckets);
-        if (buckets.isEmpty() && credentials.isEmpty()) {
+        if (buckets.isEmpty() && credentials.isEmpty() && credentials.changed().isEmpty()) {
             steps.tell(
                     names.isEmpty()
                             ? "There is nothing to undo, because no bucket has an open alarm UNUSUAL_LOSSES. The alarm can take a minute to appear. Without it, use 'coffer admin bucket rollback'."
@@ -96,6 +96,7 @@ public final class UndoAttackCommand extends Noun {
         credentials.printPlan(steps);
         buckets.forEach(bucket -> credentials.remainingFor(bucket).forEach(admin::warn));
         credentials.tasks().forEach(steps.report().putArray("credentials")::add);
+        credentials.changed().forEach(steps.report().putArray("changed")::add);
         ArrayNode plans = steps.report().putArray("buckets");
         buckets.forEach(bucket -> plans.add(bucket.plan(steps)));
         if (dryRun) {
@@ -140,6 +141,10 @@ public final class UndoAttackCommand extends Noun {
                 .withPassword()
                 .forEach(user ->
                         admin.warn("the thief may have set the password of " + user + ", so replace or remove it"));
+        if (!credentials.changed().isEmpty()) {
+            admin.warn("these were changed after the attack began, and stay as they are, so check their rights: "
+                    + String.join(", ", credentials.changed()).replaceAll("\\p{Cc}", "?"));
+        }
         if (steps.lacksCode()) {
             admin.warn(
                     "a one-time code from --code or COFFER_CODE is sent only after the plan, so it can expire first. Run the command at a terminal, where it asks for the code in time, or give a recovery code");
@@ -151,9 +156,9 @@ public final class UndoAttackCommand extends Noun {
                     .forEach(bucket -> admin.warn(
                             "the alarm of %s is acknowledged, so the same command may skip that bucket. Finish it with 'coffer admin undo-attack %1$s --to %s' and the other options of this run"
                                     .formatted(bucket.name(), bucket.moment())));
-        } else if (!operators.isEmpty() || !keys.isEmpty() || since != null) {
+        } else if (credentials.reachesIdentities()) {
             steps.tell(
-                    "\nThe thief's buckets, and its changes to policies, passwords, roles and quotas, remain. Find them in the audit log.");
+                    "\nThe thief's buckets, and its changes to older keys, bucket policies, passwords and quotas, remain. Find them in the audit log.");
         }
         return report(steps);
     }

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.identity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.OperatorRole;
@@ -21,6 +22,7 @@ final class EntityJson {
     static final String SIGN_IN =
             "The last time that its password was accepted at this site, even if a second factor then failed; empty if none is recorded.";
     static final String BOUNDARY = "The name of the policy that limits all others; empty for none.";
+    static final String CHANGED = "The time of its last change or its creation; empty for a built-in policy.";
 
     private EntityJson() {}
 
@@ -33,6 +35,7 @@ final class EntityJson {
             OperatorRole operator,
             boolean hasPassword,
             String created,
+            @Meaning(CHANGED) String changed,
             @Meaning(SIGN_IN) String lastSignIn,
             @Nullable UserDetails details) {
         static ListedUser of(User user) {
@@ -48,6 +51,7 @@ final class EntityJson {
                     user.operator(),
                     user.password() != null,
                     Times.text(user.info().createdMillis()),
+                    EntityJson.changed(user),
                     EntityJson.lastSignIn(user),
                     details);
         }
@@ -63,6 +67,7 @@ final class EntityJson {
             OperatorRole operator,
             boolean hasPassword,
             String created,
+            @Meaning(CHANGED) String changed,
             @Meaning(SIGN_IN) String lastSignIn,
             @Nullable UserDetails details) {
         static FoundUser of(Account account, User user, @Nullable UserDetails details) {
@@ -75,6 +80,7 @@ final class EntityJson {
                     user.operator(),
                     user.password() != null,
                     Times.text(user.info().createdMillis()),
+                    EntityJson.changed(user),
                     EntityJson.lastSignIn(user),
                     details);
         }
@@ -121,6 +127,7 @@ final class EntityJson {
             String description,
             boolean enabled,
             String created,
+            @Meaning(CHANGED) String changed,
             @Nullable GroupDetails details) {
         static ListedUserGroup of(Group group, @Nullable GroupDetails details) {
             return new ListedUserGroup(
@@ -129,6 +136,7 @@ final class EntityJson {
                     group.info().description(),
                     group.enabled(),
                     Times.text(group.info().createdMillis()),
+                    EntityJson.changed(group),
                     details);
         }
     }
@@ -146,14 +154,21 @@ final class EntityJson {
             List<String> policies,
             @Meaning(INLINE) List<String> inlinePolicies) {}
 
-    record ListedRole(String name, String arn, String description, int maxSessionSeconds, String created) {
+    record ListedRole(
+            String name,
+            String arn,
+            String description,
+            int maxSessionSeconds,
+            String created,
+            @Meaning(CHANGED) String changed) {
         static ListedRole of(Role role) {
             return new ListedRole(
                     role.name(),
                     role.arn(),
                     role.info().description(),
                     role.maxSessionSeconds(),
-                    Times.text(role.info().createdMillis()));
+                    Times.text(role.info().createdMillis()),
+                    EntityJson.changed(role));
         }
     }
 
@@ -168,10 +183,19 @@ final class EntityJson {
             @Meaning(INLINE) List<String> inlinePolicies,
             @Meaning(BOUNDARY) String boundary) {}
 
-    record ListedPolicy(String name, String arn, String description, boolean builtIn) {
+    record ListedPolicy(
+            String name,
+            String arn,
+            String description,
+            boolean builtIn,
+            @Meaning(CHANGED) String changed) {
         static ListedPolicy of(ManagedPolicy policy) {
             return new ListedPolicy(
-                    policy.name(), policy.arn(), policy.info().description(), ManagedPolicy.isBuiltIn(policy.id()));
+                    policy.name(),
+                    policy.arn(),
+                    policy.info().description(),
+                    ManagedPolicy.isBuiltIn(policy.id()),
+                    EntityJson.changed(policy));
         }
     }
 
@@ -196,6 +220,10 @@ final class EntityJson {
 
             @Meaning("The first fault; empty if the document is valid.")
             String fault) {}
+
+    static String changed(Entity entity) {
+        return Times.textOrNever(entity.info().changedMillis());
+    }
 
     static String lastSignIn(User user) {
         return Times.textOrNever(user.password() == null ? 0 : user.password().lastUsedMillis());
