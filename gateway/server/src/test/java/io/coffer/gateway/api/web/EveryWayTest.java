@@ -30,7 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** Walks the ways to an object's bytes, to its name and to its removal, which the user ann has opened before she loses a right. */
+/**
+ * Walks the ways to an object's bytes, to its name and to its removal, which the user ann has opened before she loses a right. File shares
+ * are S3 clients in a later module, so {@code ShareRightsIT} walks theirs.
+ */
 final class EveryWayTest extends DeliveryFixture {
     private static final String BYTES = "0123456789";
     private static final String SOURCE = "x-amz-copy-source";
