@@ -314,6 +314,7 @@ final class FeatureLayer implements Measured {
                 store.keys,
                 store.remotes,
                 access.accounts,
+                access.identities.principals(),
                 parts.sealer(),
                 access.profiles,
                 new ReplicatedObjects(replications, logs),

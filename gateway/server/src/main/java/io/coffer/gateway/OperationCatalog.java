@@ -4,6 +4,7 @@ import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.identity.MfaDelete;
+import io.coffer.gateway.access.identity.NamedPrincipals;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.PublicBlocks;
 import io.coffer.gateway.access.safeguard.S3Acts;
@@ -269,7 +270,8 @@ public final class OperationCatalog {
         offer(new DeleteBucketPolicy(buckets, changes), "");
         offer(new GetBucketPolicy(buckets, parts.documents()), "");
         offer(new GetBucketPolicyStatus(buckets, parts.documents()), "");
-        offer(new PutBucketPolicy(buckets, changes, accounts, parts.blocks()), "");
+        NamedPrincipals principals = new NamedPrincipals(parts.metadata(), changes, parts.documents());
+        offer(new PutBucketPolicy(buckets, changes, accounts, principals, parts.blocks()), "");
         offer(new GetBucketAcl(buckets, lists), "");
         offer(new PutBucketAcl(buckets, changes, lists), "");
         offer(new GetObjectAcl(parts.objects(), buckets, lists), "");

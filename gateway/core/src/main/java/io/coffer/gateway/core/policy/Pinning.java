@@ -63,6 +63,25 @@ public record Pinning(Entity named, String id, boolean renamed) {
                 0);
     }
 
+    /** The AWS principals in the text of a bucket policy or a trust policy; empty if it is malformed. */
+    public static Set<PrincipalName> principalsIn(String policy) {
+        Set<PrincipalName> names = new LinkedHashSet<>();
+        try {
+            for (JsonNode statement :
+                    StatementReader.oneOrMany(JsonReader.read(policy).path("Statement"))) {
+                JsonNode principals = statement.path(statement.has("NotPrincipal") ? "NotPrincipal" : "Principal");
+                if (principals.has("AWS")) {
+                    for (JsonNode name : StatementReader.oneOrMany(principals.path("AWS"))) {
+                        names.add(PrincipalName.parse("AWS", name.asString("")));
+                    }
+                }
+            }
+        } catch (JsonException | RequestException e) {
+            return Set.of();
+        }
+        return names;
+    }
+
     /** Whether the principals of a policy have the ARN. */
     public boolean concerns(Set<PrincipalName> principals) {
         return principals.stream().anyMatch(this::spells);

@@ -2,8 +2,11 @@ package io.coffer.gateway.api.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.MemoryGateways;
@@ -14,8 +17,12 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.metaserver.memory.Interceptor;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +71,54 @@ class NamesakesTest extends TenantsFixture {
             assertThat(access(newcomer)).as(name).containsOnly(403);
             grantTo(arn("user/" + name));
             assertThat(access(newcomer)).as(name).containsOnly(200);
+        }
+    }
+
+    @Test
+    void aPolicyThatIsStoredJustBeforeTheNameBecomesFreeIsPinnedToo() throws RequestException {
+        for (String name : List.of("deleted", "renamed")) {
+            newUser(name);
+            before(IdentityCommand.class, () -> grantTo(arn("user/" + name)));
+            if (name.equals("deleted")) {
+                call("DELETE accounts/lab/users/deleted?force=true");
+            } else {
+                succeeds(iam("UpdateUser&UserName=renamed&NewUserName=other"));
+            }
+            assertThat(storedPolicy()).contains("user/" + name + "#AIDA");
+            assertThat(access(newUser(name))).as(name).containsOnly(403);
+        }
+    }
+
+    @Test
+    void aBucketPolicyWhoseUserIsDeletedAfterItsCheckGrantsNothing() throws RequestException {
+        newUser("ann");
+        before(BucketCommand.SetBucketDocument.class, () -> call("DELETE accounts/lab/users/ann?force=true"));
+        putPolicy(office, "data", statement("Allow", "Principal", arn("user/ann")));
+        assertThat(list(newUser("ann"), "data")).isEqualTo(403);
+    }
+
+    @Test
+    void manyPoliciesAreRewrittenSideBySide() throws RequestException {
+        newUser("ann");
+        List<String> names = IntStream.range(0, 32).mapToObj(i -> "data-" + i).toList();
+        for (String name : names) {
+            succeeds(request(office, "s3", "PUT", "/" + name, ""));
+            putPolicy(
+                    office,
+                    name,
+                    statement("Allow", "Principal", arn("user/ann")).replace("data", name));
+        }
+        CountDownLatch two = new CountDownLatch(2);
+        group.intercept(Interceptor.before(_ -> {
+                    two.countDown();
+                    await().pollDelay(Duration.ZERO).until(() -> two.getCount() == 0);
+                })
+                .when(call -> call.message() instanceof BucketCommand.SetBucketDocument));
+        call("DELETE accounts/lab/users/ann?force=true");
+
+        Key newcomer = newUser("ann");
+        for (String name : names) {
+            assertThat(list(newcomer, name)).as(name).isEqualTo(403);
         }
     }
 
@@ -141,6 +196,19 @@ class NamesakesTest extends TenantsFixture {
 
         assertThat(List.of(list(bob, "data"), list(newUser("ann"), "data"))).containsExactly(200, 403);
         assertThat(storedPolicy()).contains(":1.50}");
+    }
+
+    private interface Act {
+        void run() throws RequestException;
+    }
+
+    /** Lets something happen just before the next command of a type is applied. */
+    private void before(Class<?> command, Act act) {
+        group.intercept(Interceptor.before(_ -> {
+                    group.intercept(Interceptor.NONE);
+                    assertThatCode(act::run).doesNotThrowAnyException();
+                })
+                .when(call -> command.isInstance(call.message())));
     }
 
     private String arn(String name) {

@@ -234,6 +234,9 @@ public final class Entities {
             handOverName(before, after);
         }
         store.tell(new IdentityCommand.PutEntity(after));
+        if (before != null && !before.arn().equals(after.arn())) {
+            principals.release(before, true);
+        }
         return same(after, after.withInfo(after.info().withRevision(after.info().revision() + 1)));
     }
 
@@ -247,7 +250,7 @@ public final class Entities {
         }
         principals.beforeTaking(after);
         if (before != null) {
-            principals.beforeRelease(before, true);
+            principals.release(before, true);
         }
     }
 
@@ -276,7 +279,7 @@ public final class Entities {
     }
 
     private void delete(Caller caller, Entity entity, boolean withAll, boolean withAccount) throws RequestException {
-        store.change(() -> {
+        Entity deleted = store.change(() -> {
             Entity stored = current(entity);
             access.requireMayChange(caller, stored, null);
             String left = withAll ? null : whatIsLeft(stored);
@@ -288,12 +291,15 @@ public final class Entities {
             }
             access.acts().ofEntity(caller, stored, null);
             if (!withAccount) {
-                principals.beforeRelease(stored, false);
+                principals.release(stored, false);
             }
             store.tell(
                     new IdentityCommand.DeleteEntity(stored.id(), stored.info().revision(), withAll));
             return stored;
         });
+        if (!withAccount) {
+            principals.release(deleted, false);
+        }
     }
 
     private boolean hasKeys(Entity entity) throws RequestException {

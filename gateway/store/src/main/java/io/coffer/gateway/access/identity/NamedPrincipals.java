@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
@@ -41,6 +42,25 @@ import org.jspecify.annotations.Nullable;
  * at any point. Thread-safe; blocks.
  */
 public final class NamedPrincipals {
+    private static final String THREAD_NAME = "pin-principals";
+
+    /** Simultaneous rewrites share their commits, so that thousands of them fit into one request. */
+    private static final int MAX_THREADS = 32;
+
+    private static final int POLICIES_PER_THREAD = 16;
+
+    private static final Selection ALL = new Selection() {
+        @Override
+        public boolean includes(Bucket bucket) {
+            return true;
+        }
+
+        @Override
+        public boolean includes(Role role) {
+            return true;
+        }
+    };
+
     private final MetadataService metadata;
     private final BucketService buckets;
     private final BucketDocuments documents;
@@ -56,87 +76,130 @@ public final class NamedPrincipals {
     private interface Plan {
         List<Pinning> of(Set<PrincipalName> principals) throws RequestException;
 
-        static Plan only(Pinning pinning) {
-            return principals -> pinning.concerns(principals) ? List.of(pinning) : List.of();
+        static Plan only(List<Pinning> pinnings) {
+            return principals -> pinnings.stream()
+                    .filter(pinning -> pinning.concerns(principals))
+                    .toList();
         }
     }
 
-    /** Precedes a deletion or a rename. The policy of any account may name the holder, so this reads all buckets and roles. */
-    void beforeRelease(Entity holder, boolean renamed) throws RefusedException, RequestException {
+    /** Selects the policies that are rewritten. Several threads ask at once. */
+    public interface Selection {
+        boolean includes(Bucket bucket) throws RequestException;
+
+        boolean includes(Role role) throws RequestException;
+    }
+
+    /**
+     * Precedes a deletion or a rename, and follows it for the policies that were stored meanwhile. The policy of any account may name
+     * the holder, so this reads all buckets and roles.
+     */
+    void release(Entity holder, boolean renamed) throws RequestException {
         if (isPrincipal(holder)) {
-            pinEverywhere(Plan.only(new Pinning(holder, holder.id(), renamed)));
+            pin(List.of(new Pinning(holder, holder.id(), renamed)), ALL);
+        }
+    }
+
+    /** Rewrites the selected policies of all accounts. A name that has got another holder stays. */
+    public void pin(List<Pinning> pinnings, Selection selection) throws RequestException {
+        if (!pinnings.isEmpty()) {
+            pinEverywhere(Plan.only(pinnings), selection);
         }
     }
 
     /**
      * Precedes a creation or a rename. A bucket policy names only users and roles that exist, so a free name in one means a former holder,
-     * as when the policy was stored during that holder's deletion. A trust policy may name a future one.
+     * whom an earlier release has deleted. A trust policy may name a future one.
      */
-    void beforeTaking(Entity newcomer) throws RefusedException, RequestException {
+    void beforeTaking(Entity newcomer) throws RequestException {
         if (isPrincipal(newcomer)) {
-            pinInBuckets(newcomer.account(), Plan.only(Pinning.toNobody(newcomer)));
+            pinInBuckets(newcomer.account(), Plan.only(List.of(Pinning.toNobody(newcomer))), ALL);
         }
     }
 
-    /** Ends all grants to names that nobody has. Releases before 0.6.0 left them behind with each deletion. */
-    public void endUnheldGrants() throws RefusedException, RequestException {
-        pinEverywhere(unheldGrants());
+    /**
+     * Follows the storing of a bucket policy, whose principals may have been deleted or renamed since they were checked. Either this
+     * finds the name free, or the {@linkplain #release release} of the name finds the policy.
+     */
+    public void afterStoring(Bucket bucket, BucketPolicy policy) throws RequestException {
+        pinInBucket(bucket, unheld(policy.principals()));
+    }
+
+    /** Ends all grants to names without a holder. Releases before 0.6.0 left them behind with each deletion. */
+    public void endUnheldGrants() throws RequestException {
+        pinEverywhere(this::unheld, ALL);
     }
 
     /** The buckets whose policies name a user or role that does not exist. */
     public List<String> bucketsWithUnheldNames() throws RefusedException, RequestException {
-        Plan plan = unheldGrants();
         List<String> names = new ArrayList<>();
         Pages.forEach(after -> buckets(null, after), bucket -> {
-            if (bucket.isLive() && !plan.of(principalsOf(bucket)).isEmpty()) {
+            if (bucket.isLive() && !unheld(principalsOf(bucket)).isEmpty()) {
                 names.add(bucket.qualifiedName());
             }
         });
         return names;
     }
 
-    private Plan unheldGrants() {
-        KnownAccounts accounts = new KnownAccounts(metadata);
-        return principals -> {
-            List<Pinning> unheld = new ArrayList<>();
-            for (PrincipalName name : principals) {
-                Optional<Pinning> pinning = Pinning.toNobody(name);
-                if (pinning.isPresent() && !accounts.now().knows(name)) {
-                    unheld.add(pinning.get());
-                }
+    private List<Pinning> unheld(Set<PrincipalName> principals) throws RequestException {
+        KnownAccounts.Now known = new KnownAccounts(metadata).now();
+        List<Pinning> unheld = new ArrayList<>();
+        for (PrincipalName name : principals) {
+            Optional<Pinning> pinning = Pinning.toNobody(name);
+            if (pinning.isPresent() && !known.knows(name)) {
+                unheld.add(pinning.get());
             }
-            return unheld;
-        };
+        }
+        return unheld;
     }
 
     private static boolean isPrincipal(Entity entity) {
         return entity instanceof User || entity instanceof Role;
     }
 
-    private void pinEverywhere(Plan plan) throws RefusedException, RequestException {
-        pinInBuckets(null, plan);
-        Pages.forEach(this::accounts, account -> pinInRoles(account.id(), plan));
+    private void pinEverywhere(Plan plan, Selection selection) throws RequestException {
+        pinInBuckets(null, plan, selection);
+        Pages.forEach(this::accounts, account -> pinInRoles(account.id(), plan, selection));
     }
 
     /** @param owner null for all accounts */
-    private void pinInBuckets(@Nullable AccountId owner, Plan plan) throws RefusedException, RequestException {
-        Pages.forEach(after -> buckets(owner, after), bucket -> {
-            try {
-                for (Pinning pinning : plan.of(principalsOf(bucket))) {
-                    metadata.compareAndSet(() -> pinInBucket(bucket, pinning));
+    private void pinInBuckets(@Nullable AccountId owner, Plan plan, Selection selection) throws RequestException {
+        String after = "";
+        do {
+            Page<Bucket> page = buckets(owner, after);
+            List<Bucket> withPolicy = page.items().stream()
+                    .filter(bucket -> bucket.settings().revisionOf(DocumentKind.POLICY) != 0)
+                    .toList();
+            Parallel.forEach(THREAD_NAME, threadsFor(withPolicy), withPolicy, bucket -> {
+                List<Pinning> pinnings = plan.of(principalsOf(bucket));
+                if (!pinnings.isEmpty() && selection.includes(bucket)) {
+                    pinInBucket(bucket, pinnings);
                 }
-            } catch (RefusedException e) {
-                // Before cluster version 9, a deleted bucket in its recovery window gives this answer too.
-                if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
-                    throw e;
-                }
-            }
-        });
+            });
+            after = page.next();
+        } while (!after.isEmpty());
     }
 
     private Page<Bucket> buckets(@Nullable AccountId owner, String after) throws RequestException {
         BucketsReply page = buckets.listWithDeleted(owner, "", after, Query.MAX_PAGE);
         return new Page<>(page.buckets(), page.next());
+    }
+
+    private static int threadsFor(List<?> policies) {
+        return Math.min(MAX_THREADS, policies.size() / POLICIES_PER_THREAD);
+    }
+
+    private void pinInBucket(Bucket bucket, List<Pinning> pinnings) throws RequestException {
+        try {
+            for (Pinning pinning : pinnings) {
+                metadata.compareAndSet(() -> pinInBucket(bucket, pinning));
+            }
+        } catch (RefusedException e) {
+            // Before cluster version 9, a deleted bucket in its recovery window gives this answer too.
+            if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
+                throw IdentityStore.error(e);
+            }
+        }
     }
 
     /** Empty for a bucket that is gone, and for an unreadable policy, which admits nobody. */
@@ -176,16 +239,21 @@ public final class NamedPrincipals {
                 Account::name);
     }
 
-    private void pinInRoles(AccountId account, Plan plan) throws RefusedException, RequestException {
-        Pages.forEach(after -> roles(account, after), role -> {
-            for (Pinning pinning :
-                    plan.of(TrustPolicy.parseStored(((Role) role).trustPolicy()).principals())) {
-                // A role that trusts itself takes its policy with it.
-                if (!role.id().equals(pinning.id())) {
-                    metadata.compareAndSet(() -> pinInRole(role.id(), pinning));
+    private void pinInRoles(AccountId account, Plan plan, Selection selection) throws RequestException {
+        try {
+            Pages.forEach(after -> roles(account, after), entity -> {
+                Role role = (Role) entity;
+                for (Pinning pinning :
+                        plan.of(TrustPolicy.parseStored(role.trustPolicy()).principals())) {
+                    // A role that trusts itself takes its policy with it.
+                    if (!role.id().equals(pinning.id()) && selection.includes(role)) {
+                        metadata.compareAndSet(() -> pinInRole(role.id(), pinning));
+                    }
                 }
-            }
-        });
+            });
+        } catch (RefusedException e) {
+            throw IdentityStore.error(e);
+        }
     }
 
     private Page<Entity> roles(AccountId account, String after) throws RequestException {
@@ -208,11 +276,15 @@ public final class NamedPrincipals {
         return id;
     }
 
-    /** Whether the ARN still has the expected holder, or none. Asking after the policy was read spares a grant to a newer holder. */
-    private boolean isCurrent(Pinning pinning) throws RefusedException, RequestException {
-        Entity named = pinning.named();
+    /** Whether the ARN has the expected holder, or none. Asking after the policy was read spares a grant to a newer holder. */
+    private boolean isCurrent(Pinning pinning) throws RequestException {
+        return holderOf(pinning.named()).map(pinning.id()::equals).orElse(true);
+    }
+
+    /** The id of the user or role that has the same ARN now. */
+    public Optional<String> holderOf(Entity named) throws RequestException {
         return metadata
-                .queryIfPresent(
+                .readIfPresent(
                         new IdentityQuery.FindEntity(named.account(), named.kind(), named.name()),
                         Refusal.NO_SUCH_ACCOUNT)
                 .stream()
@@ -222,7 +294,6 @@ public final class NamedPrincipals {
                         ? found.name().equals(named.name())
                         : found.arn().equals(named.arn()))
                 .findFirst()
-                .map(holder -> holder.id().equals(pinning.id()))
-                .orElse(pinning.equals(Pinning.toNobody(named)));
+                .map(Entity::id);
     }
 }

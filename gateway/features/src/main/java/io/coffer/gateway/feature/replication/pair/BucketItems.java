@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     static final String KIND = "bucket";
 
+    static final String POLICY = "policy";
+
     private static final String LOCK = "lock";
     private static final String RETENTION = "retention";
     private static final String EVENT_HOLD = "event-hold";
@@ -51,7 +53,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     private static final int PAGE = 1000;
 
     private static final Map<String, DocumentKind> DOCUMENTS = Map.of(
-            "policy",
+            POLICY,
             DocumentKind.POLICY,
             "acl",
             DocumentKind.ACL,
@@ -77,7 +79,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         return all;
     }
 
-    private static String idOf(Bucket bucket) {
+    static String idOf(Bucket bucket) {
         return bucket.owner() + ":" + bucket.qualifiedName();
     }
 

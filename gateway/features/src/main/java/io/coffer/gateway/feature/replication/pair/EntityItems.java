@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The users, groups, roles, managed policies or identity providers of all accounts. Each policy and each membership is a separate field. */
 record EntityItems(EntityKind kind, MetadataService metadata, InstantSource clock) implements ItemKind {
+    static final String TRUST = "trust";
+
     private static final String TAG = "tag/";
     private static final String INLINE = "inline/";
     private static final String ATTACHED = "attached/";
@@ -125,7 +127,7 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
                         .put("sessions", Long.toString(user.sessionEpoch()));
             case Group group -> fields.flag("disabled", !group.enabled());
             case Role role ->
-                fields.put("trust", role.trustPolicy())
+                fields.put(TRUST, role.trustPolicy())
                         .put("max-session", Integer.toString(role.maxSessionSeconds()))
                         .put("sessions", Long.toString(role.sessionEpoch()));
             case ManagedPolicy policy ->
@@ -248,7 +250,7 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
                                         .toList());
                     case GROUP -> new Group(info, permissions, enabled);
                     case ROLE ->
-                        new Role(info, permissions, wanted.get("trust"), (int) wanted.number("max-session"), epoch);
+                        new Role(info, permissions, wanted.get(TRUST), (int) wanted.number("max-session"), epoch);
                     case POLICY -> {
                         Versions all = wanted.parse("versions", Versions.class);
                         yield new ManagedPolicy(info, all.versions(), all.defaultVersion(), all.lastVersion());

@@ -72,6 +72,21 @@ final class Ledger {
         return names;
     }
 
+    /** Whether it knows an item, even as a deleted one. */
+    boolean knows(String name) throws RequestException {
+        return !stamps(name).isEmpty();
+    }
+
+    /** Whether a field had this value when it was last sent or received. */
+    boolean hasSeen(String name, String field, String value) throws RequestException {
+        Stamp stamp = stamps(name).get(field);
+        return stamp != null && stamp.present() && stamp.mark() == fingerprint(value);
+    }
+
+    private Map<String, Stamp> stamps(String name) throws RequestException {
+        return own(stored(pageOf(name)).read().value()).getOrDefault(name, Map.of());
+    }
+
     void change(int number, Work work) throws RefusedException, RequestException {
         stored(number).update(before -> {
             Page page = new Page(own(before));

@@ -71,8 +71,8 @@ final class LocalSite {
             byte[] salt = parts.sealer()
                     .sealer()
                     .open(ValueNames.PAIR, ByteBuffer.wrap(Base64.getDecoder().decode(pairing.sealedSalt())));
-            return new Merger(
-                    items, new Ledger(parts.metadata(), pairing.id(), salt, parts.clock()), pairing.preferred());
+            Ledger ledger = new Ledger(parts.metadata(), pairing.id(), salt, parts.clock());
+            return new Merger(items, ledger, new PairedPrincipals(parts, items, ledger), pairing.preferred());
         } catch (GeneralSecurityException e) {
             throw new PairException("the pairing was sealed with another cluster key; stop it, and start it again");
         }

@@ -38,6 +38,8 @@ final class Merger {
             RuleItems.FIELD,
             "encryption");
 
+    final PairedPrincipals principals;
+
     private final Items items;
     private final Ledger ledger;
     private final boolean preferred;
@@ -54,7 +56,8 @@ final class Merger {
     /** @param unreadable the cause for each item that cannot be read */
     record Observed(List<Item> items, Map<String, String> unreadable) {}
 
-    Merger(Items items, Ledger ledger, boolean preferred) {
+    Merger(Items items, Ledger ledger, PairedPrincipals principals, boolean preferred) {
+        this.principals = principals;
         this.items = items;
         this.ledger = ledger;
         this.preferred = preferred;
@@ -109,8 +112,14 @@ final class Merger {
         return "the pair has too many items";
     }
 
-    /** Deletions come first, because they free names, and in the reverse order of creations. */
-    List<Outcome> accept(List<Item> offered, PairGuard guard) throws RefusedException, RequestException {
+    /**
+     * Deletions come first, because they free names, and in the reverse order of creations.
+     *
+     * @param holders as in {@link PairCalls.Question}
+     */
+    List<Outcome> accept(List<Item> offered, Map<String, String> holders, PairGuard guard)
+            throws RefusedException, RequestException {
+        principals.beforeMerging(offered);
         Map<String, Outcome> outcomes = new HashMap<>();
         for (List<Item> group :
                 groups(offered, Item::name, item -> (item.fields() == null ? -1 : 1) * (items.rank(item.name()) + 2))) {
@@ -119,7 +128,7 @@ final class Merger {
                     for (Item item : group) {
                         outcomes.merge(
                                 item.name(),
-                                accept(page, item, guard),
+                                accept(page, item, holders, guard),
                                 (first, again) -> new Outcome(
                                         again.refusal(), again.exists(), first.changed() || again.changed()));
                     }
@@ -134,7 +143,8 @@ final class Merger {
                 .toList();
     }
 
-    private Outcome accept(Ledger.Page page, Item theirs, PairGuard guard) throws RequestException {
+    private Outcome accept(Ledger.Page page, Item theirs, Map<String, String> holders, PairGuard guard)
+            throws RequestException {
         String name = theirs.name();
         try {
             ItemFields before = items.read(name);
@@ -150,7 +160,12 @@ final class Merger {
             }
             String refusal = "";
             try {
-                write(name, before, reached, !merged.part(Item.LIFE).equals(ours.part(Item.LIFE)));
+                // The ledger takes the offered text, so a policy that is pinned here goes back as a newer one.
+                write(
+                        name,
+                        before,
+                        principals.pinned(name, before, reached, holders),
+                        !merged.part(Item.LIFE).equals(ours.part(Item.LIFE)));
             } catch (PairException e) {
                 refusal = String.valueOf(e.getMessage());
                 reached = items.read(name);

@@ -113,7 +113,11 @@ public final class PairAnswers {
             case PairCalls.OFFER ->
                 new PairCalls.Outcomes(
                         LocalSite.epoch(stored),
-                        site.merger(pairing).accept(theirs, new PairGuard(parts, items, self, question)));
+                        site.merger(pairing)
+                                .accept(
+                                        theirs,
+                                        Objects.requireNonNullElse(question.holders(), Map.of()),
+                                        new PairGuard(parts, items, self, question)));
             case PairCalls.COMPARE -> differences(theirs);
             case PairCalls.NAMES -> new PairCalls.Texts(items.names());
             case PairCalls.LEAVE -> {

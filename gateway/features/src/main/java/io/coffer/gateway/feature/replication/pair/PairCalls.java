@@ -46,7 +46,10 @@ final class PairCalls {
         }
     }
 
-    /** @param pairing its id; empty before there is one */
+    /**
+     * @param pairing its id; empty before there is one
+     * @param holders the ids of the users and roles that the offered policies name, by their ARNs; release 0.5.0 sends none
+     */
     record Question(
             PairMember from,
             String pairing,
@@ -54,13 +57,18 @@ final class PairCalls {
             boolean merges,
             @Nullable Way way,
             @Nullable Claim claim,
-            @Nullable String code) {
+            @Nullable String code,
+            @Nullable Map<String, String> holders) {
         Question(PairMember from, String pairing, List<Item> items) {
-            this(from, pairing, items, false, null, null, null);
+            this(from, pairing, items, false, null, null, null, null);
         }
 
         Question with(@Nullable Claim made) {
-            return new Question(from, pairing, items, merges, way, made, code);
+            return new Question(from, pairing, items, merges, way, made, code, holders);
+        }
+
+        Question withHolders(Map<String, String> ids) {
+            return new Question(from, pairing, items, merges, way, claim, code, ids);
         }
     }
 
@@ -101,7 +109,7 @@ final class PairCalls {
             throws RemoteException, RequestException {
         PairAnswers.SessionKey key = line.call(
                 SESSION,
-                new Question(self, "", List.of(), false, null, null, terms.code()),
+                new Question(self, "", List.of(), false, null, null, terms.code(), null),
                 PairAnswers.SessionKey.class);
         Remote admin = terms.admin();
         Remote signed = parts.remotes()

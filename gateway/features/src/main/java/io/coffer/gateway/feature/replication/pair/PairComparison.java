@@ -26,7 +26,7 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
                 items.namesWithoutSafeguards(),
                 batch -> clashes.addAll(line.call(
                                 PairCalls.CHECK,
-                                new PairCalls.Question(self, "", batch, merges, null, null, null),
+                                new PairCalls.Question(self, "", batch, merges, null, null, null, null),
                                 PairCalls.Texts.class)
                         .texts()));
         if (!clashes.isEmpty()) {

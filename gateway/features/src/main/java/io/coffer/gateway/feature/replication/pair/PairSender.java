@@ -176,7 +176,9 @@ final class PairSender {
             PairCalls.Claim claim = items.claim(batch.stream().anyMatch(item -> PairGuard.mayBeOfOperator(item, self)));
             PairCalls.Outcomes answer = line.call(
                     PairCalls.OFFER,
-                    new PairCalls.Question(self, pairing.id(), batch).with(claim),
+                    new PairCalls.Question(self, pairing.id(), batch)
+                            .with(claim)
+                            .withHolders(merger.principals.holdersIn(batch)),
                     PairCalls.Outcomes.class);
             epoch = answer.epoch();
             for (int i = 0; i < batch.size(); i++) {

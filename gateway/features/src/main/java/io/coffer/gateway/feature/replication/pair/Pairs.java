@@ -11,6 +11,7 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.identity.NamedPrincipals;
 import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestException;
@@ -54,6 +55,7 @@ public final class Pairs implements Measured {
             KeyStore masterKeys,
             Remotes remotes,
             AccountKeys accounts,
+            NamedPrincipals principals,
             SecretSealer sealer,
             SwitchSource switches,
             ObjectFlow objects,

@@ -26,6 +26,7 @@ import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.factor.Devices;
 import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.identity.NamedPrincipals;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.settings.Profiles;
 import io.coffer.gateway.core.audit.AuditLog;
@@ -110,12 +111,15 @@ final class PairSite implements AutoCloseable, ObjectFlow {
         safeguards = new Safeguards(
                 new Safeguards.Parts(metadata, sealer.sealer(), AuditLog.NONE, "", clock, new SecureRandom()));
         devices = new Devices(metadata, sealer.sealer(), (_, _) -> {}, clock, new SecureRandom());
+        NamedPrincipals principals =
+                new NamedPrincipals(metadata, buckets, new BucketDocuments(metadata, new BucketCache(metadata, clock)));
         pairs = new Pairs(new Pairs.Parts(
                 metadata,
                 buckets,
                 masterKeys,
                 new Remotes(metadata, sealer.sealer(), Outbound.DEFAULT.tenants()),
                 accounts,
+                principals,
                 sealer,
                 new Profiles(
                         metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock),

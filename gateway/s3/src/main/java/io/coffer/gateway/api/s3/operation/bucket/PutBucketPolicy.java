@@ -2,6 +2,7 @@ package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.grants.KnownAccounts;
+import io.coffer.gateway.access.identity.NamedPrincipals;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.PublicBlocks;
 import io.coffer.gateway.access.request.Request;
@@ -39,12 +40,19 @@ public final class PutBucketPolicy implements Operation {
     private final Buckets buckets;
     private final BucketService changes;
     private final KnownAccounts accounts;
+    private final NamedPrincipals principals;
     private final PublicBlocks blocks;
 
-    public PutBucketPolicy(Buckets buckets, BucketService changes, KnownAccounts accounts, PublicBlocks blocks) {
+    public PutBucketPolicy(
+            Buckets buckets,
+            BucketService changes,
+            KnownAccounts accounts,
+            NamedPrincipals principals,
+            PublicBlocks blocks) {
         this.buckets = buckets;
         this.changes = changes;
         this.accounts = accounts;
+        this.principals = principals;
         this.blocks = blocks;
     }
 
@@ -77,6 +85,7 @@ public final class PutBucketPolicy implements Operation {
                             "the policy is public, and a public-access block (BlockPublicPolicy) or s3.public-access forbids that");
         }
         Policies.store(changes, request, bucket, policy.toBytes());
+        principals.afterStoring(bucket, policy);
         return S3Response.empty(NO_CONTENT, Headers.EMPTY);
     }
 }

@@ -1,0 +1,114 @@
+package io.coffer.gateway.feature.replication.pair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.IdentityCommand;
+import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.common.suite.Suite;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One site grants something to ann, while the other gives her name to a newcomer. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
+class PairedPrincipalsTest {
+    private static final String FIRST = "1".repeat(32);
+    private static final String SECOND = "2".repeat(32);
+    private static final String PLAIN = "arn:aws:iam::" + PairSite.ACME + ":user/ann";
+    private static final String PINNED = PLAIN + "#AIDA" + FIRST;
+
+    @AutoClose
+    private final PairSite a = new PairSite(1);
+
+    @AutoClose
+    private final PairSite b = new PairSite(2);
+
+    @BeforeEach
+    void pair() throws Exception {
+        a.addAccount();
+        addAnn(FIRST);
+        a.addBucket(PairSite.ACME, "photos");
+        a.put(new Role(a.info(PairSite.ACME, EntityKind.ROLE, "R", "backup"), "{}"));
+        a.pairWith(b, "first");
+        a.settle();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void theGrantStaysWithHerWhicheverArrivesFirst(boolean renamed, boolean policyFirst) throws Exception {
+        grant(b);
+        replaceAnn(renamed);
+
+        (policyFirst ? b : a).send();
+        assertThat(policies(policyFirst ? a : b)).isEqualTo(policiesFor(PINNED));
+
+        a.settle();
+        assertBothName(PINNED);
+    }
+
+    @Test
+    void aGrantThatWasRepeatedForTheNewcomerStays() throws Exception {
+        grant(a);
+        a.settle();
+        replaceAnn(false);
+        grant(a);
+        a.settle();
+        assertBothName(PLAIN);
+    }
+
+    @Test
+    void aGrantThatArrivesWithItsNewcomerStays() throws Exception {
+        replaceAnn(false);
+        grant(a);
+        a.settle();
+        assertBothName(PLAIN);
+    }
+
+    private void addAnn(String id) {
+        a.put(new User(a.info(PairSite.ACME, EntityKind.USER, id, "ann")));
+    }
+
+    private void replaceAnn(boolean renamed) {
+        User ann = a.user(FIRST);
+        a.tell(
+                renamed
+                        ? new IdentityCommand.PutEntity(ann.withInfo(ann.info().withName("anne")))
+                        : new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
+        addAnn(SECOND);
+    }
+
+    private static void grant(PairSite site) throws Exception {
+        site.put("photos", DocumentKind.POLICY, policiesFor(PLAIN).getFirst());
+        site.put(role(site).withTrustPolicy(policiesFor(PLAIN).getLast()));
+    }
+
+    private static Role role(PairSite site) {
+        return (Role) site.entity("AROAR");
+    }
+
+    private static List<String> policies(PairSite site) throws Exception {
+        return List.of(site.document("photos", DocumentKind.POLICY), role(site).trustPolicy());
+    }
+
+    /** The bucket's policy and the role's trust policy. */
+    private static List<String> policiesFor(String principal) {
+        String form = "{'Statement':{'Effect':'Allow','Principal':{'AWS':'%s'},%s}}";
+        return List.of(
+                form.formatted(principal, "'Action':'s3:GetObject','Resource':'arn:aws:s3:::photos/ü*'")
+                        .replace('\'', '"'),
+                form.formatted(principal, "'Action':'sts:AssumeRole'").replace('\'', '"'));
+    }
+
+    private void assertBothName(String principal) throws Exception {
+        assertThat(List.of(policies(a), policies(b))).containsOnly(policiesFor(principal));
+        assertThat(a.differences()).isEmpty();
+    }
+}
