@@ -79,7 +79,7 @@ public record Pinning(Entity named, String id, boolean renamed) {
         } catch (JsonException | RequestException e) {
             return Set.of();
         }
-        return names;
+        return Set.copyOf(names);
     }
 
     /** Whether the principals of a policy have the ARN. */
