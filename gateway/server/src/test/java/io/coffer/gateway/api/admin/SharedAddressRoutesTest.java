@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.TestAuthority;
+import io.coffer.gateway.core.tls.HostCertificate;
+import io.coffer.gateway.feature.address.AddressWatch;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -32,6 +37,28 @@ final class SharedAddressRoutesTest extends AdminFixture {
         ok("PUT", "/v1/shared-name", NAME);
         assertThat(ok("GET", "/v1/shared-addresses", "").path("name").asString())
                 .isEqualTo("s3.example.test");
+    }
+
+    @Test
+    void aGatewayLoadsTheCertificatesOfThePresentNameAndAddresses() throws Exception {
+        CertificateAuthority cluster = new TestAuthority().authority();
+        for (String host : List.of("s3.example.test", "192.0.2.100", "192.0.2.101")) {
+            String name = ValueNames.SHARED_HOST_CERTIFICATE + host;
+            group.given()
+                    .document(name, sealer.sealer().seal(name, cluster.issueShared(List.of(host), clock.instant())));
+        }
+        SharedAddresses shared = SharedAddresses.NONE.named("s3.example.test").with("192.0.2.100", Optional.empty(), 0);
+        group.given().document(ValueNames.SHARED_ADDRESSES, shared.encode());
+        AddressWatch watch = gateway.sharedAddresses();
+        NodeId self = new NodeId(new UUID(1, 2));
+
+        var _ = watch.loadAndFollow(self);
+        var _ = watch.loadAndFollow(self);
+
+        assertThat(watch.certificates())
+                .extracting(HostCertificate::label)
+                .containsExactly("shared address s3.example.test", "shared address 192.0.2.100");
+        assertThat(watch.certificateChanges()).isOne();
     }
 
     @Test
