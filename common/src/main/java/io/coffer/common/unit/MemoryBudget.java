@@ -2,7 +2,7 @@ package io.coffer.common.unit;
 
 /**
  * The memory that a process may plan with, from which its buffers and caches take their limits. Each states its size for the standard budget of 2 GiB.
- * The launcher chooses the budget and the heap; docs/deploy/sizing.md#memory has the resulting sizes.
+ * {@link HeapShare} divides the heap. The launcher chooses the budget and the heap; docs/deploy/sizing.md#memory has the resulting sizes.
  */
 public record MemoryBudget(long bytes) {
     /** The variable that overrides the launcher's choice. */

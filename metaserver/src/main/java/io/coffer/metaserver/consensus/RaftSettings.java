@@ -1,6 +1,6 @@
 package io.coffer.metaserver.consensus;
 
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import java.time.Duration;
 import java.util.List;
 
@@ -36,7 +36,6 @@ public record RaftSettings(
     private static final Duration ABSENCE = Duration.ofMinutes(5);
 
     private static final int MEMBERS_WITH_FULL_SEGMENTS = 4;
-    private static final int SEGMENTS_HEAP_PART = 16;
     private static final long SMALLEST_SEGMENT_BYTES = 512 << 10;
 
     public static final RaftSettings DEFAULTS = new RaftSettings(
@@ -44,7 +43,7 @@ public record RaftSettings(
             Duration.ofMillis(1400),
             true,
             // The heap holds the last segments of each group.
-            Math.max(4L << 20, MemoryBudget.PROCESS.atMost(16L << 20)),
+            Math.min(16L << 20, HeapShare.RAFT_SEGMENTS.bytes() / MEMBERS_WITH_FULL_SEGMENTS),
             256L << 10,
             128L << 20,
             200_000,
@@ -93,7 +92,7 @@ public record RaftSettings(
      * number, and their sum grows only with its logarithm until the smallest length is reached.
      */
     long segmentBytes(int member, long heapBytes) {
-        long shared = Math.max(MEMBERS_WITH_FULL_SEGMENTS * segmentBytes, heapBytes / SEGMENTS_HEAP_PART);
+        long shared = Math.max(MEMBERS_WITH_FULL_SEGMENTS * segmentBytes, HeapShare.RAFT_SEGMENTS.bytesIn(heapBytes));
         return Math.min(segmentBytes, Math.max(shared / member, Math.max(SMALLEST_SEGMENT_BYTES, preallocatedBytes)));
     }
 

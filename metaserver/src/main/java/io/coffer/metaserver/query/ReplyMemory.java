@@ -3,6 +3,7 @@ package io.coffer.metaserver.query;
 import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.unit.HeapShare;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplyMemory {
     /** One is below a kilobyte. */
-    private static final int MAX_REPLIES = 10_000;
+    private static final int MAX_REPLIES = HeapShare.METASERVER_REPLIES.entries(1 << 10);
 
     private record Remembered(Reply reply, long revision) {}
 

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.rpc;
 
+import io.coffer.common.unit.HeapPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -7,10 +8,12 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Admission {
     private final int maxCalls;
     private final long maxBytes;
+    private final HeapPool pool;
     private final AtomicInteger calls = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
-    Admission(int maxCalls, long maxBytes) {
+    Admission(int maxCalls, long maxBytes, HeapPool pool) {
+        this.pool = pool;
         this.maxCalls = maxCalls;
         this.maxBytes = maxBytes;
     }
@@ -19,8 +22,9 @@ final class Admission {
     boolean enter(int size) {
         boolean admitted = calls.incrementAndGet() <= maxCalls;
         admitted &= bytes.addAndGet(size) <= maxBytes;
+        admitted = admitted && pool.tryTake(HeapPool.Use.METADATA_CALLS, size);
         if (!admitted) {
-            leave(size);
+            uncount(size);
         }
         return admitted;
     }
@@ -28,9 +32,15 @@ final class Admission {
     /** Counts a call that is under way as larger, or smaller, than it entered. */
     void resize(int difference) {
         bytes.addAndGet(difference);
+        pool.add(difference);
     }
 
     void leave(int size) {
+        pool.add(-size);
+        uncount(size);
+    }
+
+    private void uncount(int size) {
         calls.decrementAndGet();
         bytes.addAndGet(-size);
     }

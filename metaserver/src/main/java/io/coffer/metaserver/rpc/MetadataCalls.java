@@ -8,6 +8,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.wire.RpcCodec;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.Work;
+import io.coffer.common.unit.HeapPool;
 import io.coffer.proto.rpc.MetadataMessages.Answer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class MetadataCalls {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataCalls.class);
 
-    private final Admission admission = new Admission(RpcLimits.CALLS, RpcLimits.CALL_BYTES);
+    private final Admission admission;
 
     /** Where the answer goes. Told one thing, once. */
     interface Caller {
@@ -31,6 +32,10 @@ final class MetadataCalls {
 
         /** It isn't a call that this server knows. */
         void reject(String why, Runnable answered);
+    }
+
+    MetadataCalls(HeapPool pool) {
+        this.admission = new Admission(RpcLimits.CALLS, RpcLimits.CALL_BYTES, pool);
     }
 
     /**

@@ -17,6 +17,7 @@ import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.metadata.wire.RpcCodec;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.Work;
+import io.coffer.common.unit.HeapPool;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.proto.rpc.MetadataGrpc;
 import io.coffer.proto.rpc.MetadataMessages.Answer;
@@ -55,7 +56,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     private final ChangeFeed changes;
     private final Supplier<ClusterMap> pushed;
     private final BiFunction<Heartbeat, List<Heartbeat>, CompletableFuture<TimeReply>> heartbeats;
-    private final MetadataCalls calls = new MetadataCalls();
+    private final MetadataCalls calls = new MetadataCalls(HeapPool.PROCESS);
     private final Set<ExchangeSession> sessions = ConcurrentHashMap.newKeySet();
     private final AtomicInteger watches = new AtomicInteger();
     private volatile boolean closed;

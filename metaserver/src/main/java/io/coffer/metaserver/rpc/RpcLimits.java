@@ -1,6 +1,6 @@
 package io.coffer.metaserver.rpc;
 
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import java.time.Duration;
 
 /** The limits of the metaserver's network services. */
@@ -8,7 +8,7 @@ final class RpcLimits {
     /** The most concurrent calls from all callers together. More are refused. */
     static final int CALLS = 16_384;
 
-    /** Bytes of their requests and answers. */
+    /** Bytes of their requests and answers, as far as the pool of the heap has room. */
     static final long CALL_BYTES = 128L << 20;
 
     /** Calls of one message that are answered before another message is read. */
@@ -27,7 +27,7 @@ final class RpcLimits {
     static final int KEPT_CHANGES = 4096;
 
     /** The most bytes of those changes. */
-    static final long KEPT_CHANGE_BYTES = MemoryBudget.PROCESS.atMost(16L << 20);
+    static final long KEPT_CHANGE_BYTES = HeapShare.MAP_CHANGES.bytes();
 
     /** How often a watcher hears that nothing has changed. */
     static final Duration STILL_THERE = Duration.ofSeconds(1);

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.Work;
+import io.coffer.common.unit.HeapPool;
 import io.coffer.proto.metadata.QueryMessages;
 import io.coffer.proto.rpc.MetadataMessages.Answer;
 import io.coffer.proto.rpc.MetadataMessages.QueryRequest;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 final class MetadataCallsTest {
     private static final int ANSWER_BYTES = 1 << 20;
 
-    private final MetadataCalls calls = new MetadataCalls();
+    private final HeapPool pool = new HeapPool(512L << 20);
+    private final MetadataCalls calls = new MetadataCalls(pool);
     private final List<Runnable> leaving = new ArrayList<>();
     private boolean overloaded;
 
@@ -64,6 +66,22 @@ final class MetadataCallsTest {
         MessageLite small =
                 query(QueryMessages.Query.newBuilder().setGetUsage(QueryMessages.GetUsage.getDefaultInstance()));
         assertThat(performUntilOverloaded(small, new CompletableFuture<>())).isEqualTo(RpcLimits.CALLS);
+    }
+
+    @Test
+    void callsKeepTheirReserveWhenRequestsHaveFilledThePool() {
+        pool.add(pool.limit(HeapPool.Use.REQUESTS));
+        long reserve = pool.left(HeapPool.Use.METADATA_CALLS);
+        MessageLite page = query(QueryMessages.Query.newBuilder()
+                .setListObjects(QueryMessages.ListObjects.newBuilder().setLimit(1000)));
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+
+        assertThat(performUntilOverloaded(page, reply))
+                .isEqualTo(reserve / (page.getSerializedSize() + AnswerSize.estimate(page)));
+
+        reply.complete(new DocumentReply("small", 1, ByteBuffer.allocate(1)));
+        leaving.forEach(Runnable::run);
+        assertThat(pool.left(HeapPool.Use.METADATA_CALLS)).isEqualTo(reserve);
     }
 
     @Test

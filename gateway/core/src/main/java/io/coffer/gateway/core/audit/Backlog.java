@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.audit;
 
+import io.coffer.common.unit.HeapPool;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class Backlog {
 
     private final Series series;
     private final long maxBytes;
+    private final HeapPool pool;
     private final Deque<byte[]> lines = new ArrayDeque<>();
 
     /** The owner of each line, in the same order. */
@@ -32,8 +34,10 @@ final class Backlog {
     private final Map<DropReason, Long> untold = new EnumMap<>(DropReason.class);
     private long bytes;
     private long nextNoticeNanos;
+    private boolean isInPool = true;
 
-    Backlog(Series series, long maxBytes, long nowNanos) {
+    Backlog(Series series, long maxBytes, HeapPool pool, long nowNanos) {
+        this.pool = pool;
         this.series = series;
         this.maxBytes = maxBytes;
         this.nextNoticeNanos = nowNanos;
@@ -46,7 +50,7 @@ final class Backlog {
     boolean hasRoom(String owner, List<byte[]> texts) {
         long own = bytesByOwner.getOrDefault(owner, 0L);
         long more = texts.stream().mapToLong(text -> text.length).sum();
-        return own + more <= (maxBytes - (bytes - own)) / 2;
+        return own + more <= (maxBytes - (bytes - own)) / 2 && more <= pool.left(HeapPool.Use.AUDIT);
     }
 
     /** Adds the records of one request, or drops all of them and returns false. */
@@ -65,8 +69,15 @@ final class Backlog {
 
     private void count(String owner, long change) {
         bytes += change;
+        pool.add(isInPool ? change : 0);
         bytesByOwner.merge(owner, change, Long::sum);
         bytesByOwner.remove(owner, 0L);
+    }
+
+    /** Gives the memory back when the destination has ended. */
+    void leavePool() {
+        pool.add(isInPool ? -bytes : 0);
+        isInPool = false;
     }
 
     void drop(DropReason reason, long count) {

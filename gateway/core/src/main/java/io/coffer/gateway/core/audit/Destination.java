@@ -3,6 +3,7 @@ package io.coffer.gateway.core.audit;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
+import io.coffer.common.unit.HeapPool;
 import io.coffer.common.unit.MemoryBudget;
 import java.io.Closeable;
 import java.io.IOException;
@@ -95,7 +96,7 @@ public final class Destination implements Measured {
         this.nextWarningNanos = ticker.nanos();
         for (Series series : Series.values()) {
             long maxBytes = series == Series.CHANGES || series == Series.DELETIONS ? CHANGES_BYTES : OTHER_BYTES;
-            backlogs.put(series, new Backlog(series, maxBytes, ticker.nanos()));
+            backlogs.put(series, new Backlog(series, maxBytes, HeapPool.PROCESS, ticker.nanos()));
             for (DropReason reason : DropReason.values()) {
                 metrics.labelled("series", series.label(), "reason", reason.label())
                         .counter(
@@ -190,6 +191,9 @@ public final class Destination implements Measured {
         }
         if (last != null) {
             end(last, patience);
+        }
+        synchronized (this) {
+            backlogs.values().forEach(Backlog::leavePool);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.gateway.core.cache;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.coffer.common.unit.HeapShare;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.ToIntBiFunction;
 
@@ -9,14 +10,14 @@ import java.util.function.ToIntBiFunction;
  * count of failed logins. A function that is given to {@code compute} or its relatives holds a lock, and must not block.
  */
 public final class Caches {
-    private static final int MIN_BUCKETS = 20_000;
-    private static final int HEAP_BYTES_PER_BUCKET = 16 << 10;
+    /** The entries of one bucket in all these caches together. */
+    private static final int BYTES_PER_BUCKET = 1536;
 
     private Caches() {}
 
     /** The capacity of a cache with a small entry for each bucket or account in use. A heap of 2 GiB gives more than 100,000. */
     public static int bucketCapacity() {
-        return Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_BUCKET, MIN_BUCKETS, Integer.MAX_VALUE);
+        return HeapShare.BUCKETS.entries(BYTES_PER_BUCKET);
     }
 
     public static <K, V> ConcurrentMap<K, V> ofEntries(int maxEntries) {

@@ -1,6 +1,6 @@
 package io.coffer.gateway.core.cache;
 
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.InstantSource;
@@ -13,19 +13,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches answers for one second, counted from the start of the lookup. Concurrent misses share one lookup, which runs on the first caller's
- * thread and holds no lock. Failures are not cached. Thread-safe.
+ * thread and holds no lock. Failures are not cached. All instances share one bound. Thread-safe.
  */
 public final class Recent<K, V extends @Nullable Object> {
     public static final long MAX_AGE_MILLIS = 1000;
 
-    private static final long MAX_BYTES = MemoryBudget.PROCESS.atMost(16L << 20);
     private static final int SMALL_ENTRY_BYTES = 200;
 
+    private static final ConcurrentMap<Slot<?>, Entry<?>> ALL =
+            Caches.ofBytes(HeapShare.RECENT_ANSWERS.bytes(), (_, entry) -> entry.bytes);
+
     private final InstantSource clock;
-    private final ConcurrentMap<K, Entry<V>> entries;
+    private final ToIntFunction<K> keyBytes;
+    private final ToIntFunction<V> valueBytes;
+
+    /** Marks the slots of this instance, without keeping it alive. */
+    private final Object owner = new Object();
+
+    private record Slot<K>(Object owner, K key) {}
 
     /** An entry exists from the start of its lookup, so that {@link #forget} covers a lookup that is under way. */
-    private record Entry<V extends @Nullable Object>(long askedMillis, CompletableFuture<V> answer) {}
+    private record Entry<V extends @Nullable Object>(long askedMillis, CompletableFuture<V> answer, int bytes) {}
 
     @FunctionalInterface
     public interface Lookup<V extends @Nullable Object> {
@@ -35,12 +43,8 @@ public final class Recent<K, V extends @Nullable Object> {
     /** The two functions estimate how much of the heap an entry takes. */
     public Recent(InstantSource clock, ToIntFunction<K> keyBytes, ToIntFunction<V> valueBytes) {
         this.clock = clock;
-        this.entries = Caches.ofBytes(
-                MAX_BYTES,
-                (key, entry) -> keyBytes.applyAsInt(key)
-                        + (entry.answer().isDone()
-                                ? valueBytes.applyAsInt(entry.answer().join())
-                                : 0));
+        this.keyBytes = keyBytes;
+        this.valueBytes = valueBytes;
     }
 
     /** A cache whose keys and values are small, such as a flag for each account. */
@@ -49,8 +53,10 @@ public final class Recent<K, V extends @Nullable Object> {
     }
 
     public V get(K key, Lookup<V> lookup) throws RequestException {
+        Slot<K> slot = new Slot<>(owner, key);
         while (true) {
-            Entry<V> known = entries.get(key);
+            @SuppressWarnings("unchecked") // Only this instance fills its slots.
+            Entry<V> known = (Entry<V>) ALL.get(slot);
             long now = clock.millis();
             if (known != null) {
                 // A negative age means that the clock was set back, and then the true age is unknown.
@@ -64,9 +70,10 @@ public final class Recent<K, V extends @Nullable Object> {
                     await(known);
                 }
             }
-            Entry<V> own = new Entry<>(known == null ? now : clock.millis(), new CompletableFuture<>());
-            if (known == null ? entries.putIfAbsent(key, own) == null : entries.replace(key, known, own)) {
-                return load(key, own, lookup);
+            Entry<V> own = new Entry<>(
+                    known == null ? now : clock.millis(), new CompletableFuture<>(), keyBytes.applyAsInt(key));
+            if (known == null ? ALL.putIfAbsent(slot, own) == null : ALL.replace(slot, known, own)) {
+                return load(slot, own, lookup);
             }
         }
     }
@@ -82,18 +89,18 @@ public final class Recent<K, V extends @Nullable Object> {
         });
     }
 
-    private V load(K key, Entry<V> own, Lookup<V> lookup) throws RequestException {
+    private V load(Slot<K> slot, Entry<V> own, Lookup<V> lookup) throws RequestException {
         V value;
         try {
             value = lookup.run();
         } catch (RequestException | RuntimeException | Error e) {
-            entries.remove(key, own);
+            ALL.remove(slot, own);
             own.answer().completeExceptionally(e);
             throw e;
         }
         own.answer().complete(value);
-        // This weighs the entry again, now with its value.
-        entries.replace(key, own, own);
+        ALL.replace(
+                slot, own, new Entry<>(own.askedMillis(), own.answer(), own.bytes() + valueBytes.applyAsInt(value)));
         return value;
     }
 
@@ -112,10 +119,11 @@ public final class Recent<K, V extends @Nullable Object> {
 
     /** Later calls get no answer from a lookup that began before this call. */
     public void forget(K key) {
-        entries.remove(key);
+        ALL.remove(new Slot<>(owner, key));
     }
 
+    @SuppressWarnings("unchecked") // Only this instance fills its slots.
     public void forgetAll(Predicate<K> which) {
-        entries.keySet().removeIf(which);
+        ALL.keySet().removeIf(slot -> slot.owner().equals(owner) && which.test((K) slot.key()));
     }
 }

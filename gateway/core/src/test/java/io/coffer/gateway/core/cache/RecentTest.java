@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Instant;
@@ -72,14 +73,26 @@ final class RecentTest {
     }
 
     @Test
-    void valuesCountTowardsTheBound() throws Exception {
-        Recent<Integer, String> large = new Recent<>(() -> Instant.EPOCH, _ -> 1, _ -> 1 << 20);
+    void theValuesOfAllInstancesCountTowardsOneBound() throws Exception {
+        int bytes = (int) (HeapShare.RECENT_ANSWERS.bytes() / 16);
+        List<Recent<Integer, String>> all = new ArrayList<>();
         for (int key = 0; key < 100; key++) {
-            large.get(key, () -> "kept");
+            all.add(new Recent<>(() -> Instant.EPOCH, _ -> 1, _ -> bytes));
+            all.getLast().get(key, () -> "kept");
         }
         List<Integer> kept = new ArrayList<>();
-        large.forgetAll(kept::add);
+        all.forEach(one -> one.forgetAll(kept::add));
         assertThat(kept).hasSizeBetween(1, 16);
+    }
+
+    @Test
+    void instancesDoNotShareAnswers() throws Exception {
+        Recent<String, String> other = new Recent<>(() -> Instant.ofEpochMilli(now.get()));
+        cache.get("key", () -> "own");
+
+        assertThat(other.get("key", () -> "other")).isEqualTo("other");
+        other.forgetAll(_ -> true);
+        assertThat(cache.get("key", () -> "again")).isEqualTo("own");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.coffer.gateway.feature.accesslog;
 
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.share.MemoryLease;
 import java.io.InterruptedIOException;
 import java.util.EnumMap;
@@ -41,12 +41,7 @@ public final class LogLedger implements Measured {
      * @param diskBytesOfBucket less than all, so that one target that is stuck leaves room for the others
      */
     record Room(long memoryBytes, long diskBytes, long diskBytesOfBucket) {
-        static final Room DEFAULT = new Room(
-                Math.min(
-                        MemoryBudget.PROCESS.atMost(64L << 20),
-                        Runtime.getRuntime().maxMemory() / 8),
-                1L << 30,
-                256L << 20);
+        static final Room DEFAULT = new Room(HeapShare.ACCESS_LOG.bytes(), 1L << 30, 256L << 20);
     }
 
     /** Why lines were dropped. */

@@ -6,7 +6,7 @@ import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.AccessCheck;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the inventories of buckets, and starts the job that makes their reports. Thread-safe. */
 public final class Inventories implements Measured {
-    private static final int FILE_BYTES = (int) MemoryBudget.PROCESS.atMost(8 << 20);
+    private static final int FILE_BYTES = (int) HeapShare.INVENTORY_FILE.bytes();
 
     private final InventoryCounts counts = new InventoryCounts();
     private final Parts parts;

@@ -14,7 +14,7 @@ import io.coffer.common.metadata.usage.UsageName;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.meter.Meter;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.core.error.RequestException;
@@ -41,7 +41,7 @@ public final class TrafficRecorder implements Meter.Source, Measured {
     private static final Duration LAST_DELIVERY = Duration.ofSeconds(5);
 
     /** Beyond this backlog, counts lose their hour, so that an outage of any length adds only one more entry for each bucket. */
-    static final int MAX_DATED = (int) MemoryBudget.PROCESS.atMost(100_000);
+    static final int MAX_DATED = HeapShare.TRAFFIC_COUNTS.entries(250);
 
     /** The positions of the counters, which are those of {@link Traffic}. */
     private static final int READS = 0;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.id.ExtentId;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.cache.Caches;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProvenExtents {
     /** An entry takes some 400 bytes. */
-    private static final int MAX_ENTRIES = (int) MemoryBudget.PROCESS.atMost(20_000);
+    private static final int MAX_ENTRIES = HeapShare.PROVEN_EXTENTS.entries(400);
 
     private record Key(long run, ExtentId extent) {}
 

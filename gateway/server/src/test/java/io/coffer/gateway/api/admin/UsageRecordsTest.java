@@ -13,6 +13,7 @@ import io.coffer.common.metadata.usage.BucketSize;
 import io.coffer.common.metadata.usage.ListPartitionSizes;
 import io.coffer.common.metadata.usage.UsageCommand;
 import io.coffer.common.suite.Suite;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.meter.Meter;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.core.http.FakeExchange;
@@ -244,7 +245,9 @@ final class UsageRecordsTest extends UsageFixture {
                 assertThatThrownBy(recorder::deliver).isInstanceOf(RefusedException.class);
             }
         }
-        assertThat(recorder.metrics().value("coffer.usage.pending.entries")).isEqualTo(100_002);
+        // The backlog is noticed at the next delivery.
+        assertThat(recorder.metrics().value("coffer.usage.pending.entries"))
+                .isEqualTo(Math.ceilDiv(HeapShare.TRAFFIC_COUNTS.entries(250) - 1, 1000) * 1000 + 2);
         group.intercept(Interceptor.NONE);
         recorder.deliver();
         assertThat(column("report?by=tenant", "bytesOut")).containsExactly("120000");

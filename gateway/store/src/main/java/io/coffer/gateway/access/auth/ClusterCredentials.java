@@ -9,7 +9,7 @@ import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.time.Ticker;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.PolicyCounts;
 import io.coffer.gateway.access.share.Turns;
@@ -63,8 +63,8 @@ public final class ClusterCredentials implements CredentialSource {
     /** The most keys that are cached as unknown. They are kept separately, so that invalid keys cannot evict valid ones. */
     static final int MAX_REMEMBERED = 10_000;
 
-    /** The memory for known keys and sessions: some 15,000 with short policies. Beyond it, the tenant that holds most loses its oldest. */
-    static final long MAX_BYTES = MemoryBudget.PROCESS.atMost(48L << 20);
+    /** The memory for known keys and sessions, of which one with a short policy takes some 3 KiB. Beyond it, the tenant that holds most loses its oldest. */
+    static final long MAX_BYTES = HeapShare.CREDENTIALS.bytes();
 
     /** About what the holder of a lineage takes in memory without its policies. */
     private static final int HOLDER_BYTES = 1000;

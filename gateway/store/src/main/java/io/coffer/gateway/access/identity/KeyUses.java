@@ -3,7 +3,7 @@ package io.coffer.gateway.access.identity;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.KeyUse;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.GivenFacts;
 import io.coffer.gateway.core.sender.Identity;
@@ -24,7 +24,7 @@ public final class KeyUses {
     private static final long QUIET_MILLIS = 60_000;
 
     /** The most keys that are noted in a minute. Further ones are noted when they are used again. */
-    private static final int MAX_KEYS = (int) MemoryBudget.PROCESS.atMost(100_000);
+    private static final int MAX_KEYS = HeapShare.KEY_USES.entries(200);
 
     private static final int BATCH = 500;
 

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.share;
 
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.unit.HeapPool;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.concurrent.atomic.LongAdder;
@@ -15,17 +16,16 @@ public final class SharedBytes implements Measured {
     private static final int GROUP_TO_REST = 3;
     private static final int MEMBER_TO_REST = 2;
 
-    /**
-     * The bound on all pools of the heap together, whose own sizes add up to more than the heap. The other half is for caches, for the uncounted bytes
-     * of each request, and for the collector.
-     */
-    public static final SharedBytes HEAP = new SharedBytes(
-            "memory for requests", Math.max(80L << 20, Runtime.getRuntime().maxMemory() / 2));
+    /** The bound on all pools of requests together, whose own sizes add up to more than the heap. */
+    public static final SharedBytes HEAP = new SharedBytes("memory for requests", HeapPool.PROCESS);
 
     private final String use;
 
     /** The bytes of {@link #HEAP} that each of these takes; 0 if they are not a part of it. */
     private final int weight;
+
+    /** The pool in which these bytes count beside those of other work; null for none. */
+    private final @Nullable HeapPool pool;
 
     private final MetricSet metrics = new MetricSet();
     private final LongAdder refused = metrics.counter(
@@ -45,6 +45,15 @@ public final class SharedBytes implements Measured {
 
     /** @param weight the bytes of {@link #HEAP} that each counted byte takes */
     public SharedBytes(String use, long capacity, int weight) {
+        this(use, capacity, weight, null);
+    }
+
+    SharedBytes(String use, HeapPool pool) {
+        this(use, pool.limit(HeapPool.Use.REQUESTS), 0, pool);
+    }
+
+    private SharedBytes(String use, long capacity, int weight, @Nullable HeapPool pool) {
+        this.pool = pool;
         this.weight = weight;
         this.use = use;
         this.left = capacity;
@@ -70,7 +79,9 @@ public final class SharedBytes implements Measured {
     }
 
     private synchronized boolean tryTake(Party party, long bytes) {
-        boolean taken = fits(party, bytes) && (weight == 0 || HEAP.tryTake(party, bytes * weight));
+        boolean taken = fits(party, bytes)
+                && (weight == 0 || HEAP.tryTake(party, bytes * weight))
+                && (pool == null || pool.tryTake(HeapPool.Use.REQUESTS, bytes));
         if (taken) {
             count(party, bytes);
         }
@@ -84,7 +95,7 @@ public final class SharedBytes implements Measured {
     }
 
     private boolean fits(Party party, long bytes) {
-        long rest = left - bytes;
+        long rest = (pool == null ? left : pool.left(HeapPool.Use.REQUESTS)) - bytes;
         return held.ofGroup(party) + bytes <= GROUP_TO_REST * rest
                 && (party.member().isEmpty() || held.ofMember(party) + bytes <= MEMBER_TO_REST * rest);
     }
@@ -93,6 +104,9 @@ public final class SharedBytes implements Measured {
         count(party, -bytes);
         if (weight > 0) {
             HEAP.giveBack(party, bytes * weight);
+        }
+        if (pool != null) {
+            pool.add(-bytes);
         }
     }
 

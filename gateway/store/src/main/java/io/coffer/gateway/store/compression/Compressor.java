@@ -2,6 +2,7 @@ package io.coffer.gateway.store.compression;
 
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.unit.HeapPool;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class Compressor implements Measured {
 
     private final MetricSet metrics = new MetricSet();
     private final long memoryBytes;
+    private final HeapPool pool;
     private final AtomicLong held = new AtomicLong();
     private final LongAdder plain =
             metrics.counter("coffer.compression.plain.bytes", "The original size of data that were stored compressed");
@@ -55,10 +57,11 @@ public final class Compressor implements Measured {
     }
 
     public Compressor() {
-        this(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+        this(Runtime.getRuntime().maxMemory() / HEAP_SHARE, HeapPool.PROCESS);
     }
 
-    public Compressor(long memoryBytes) {
+    public Compressor(long memoryBytes, HeapPool pool) {
+        this.pool = pool;
         this.memoryBytes = memoryBytes;
         metrics.gauge(
                 "coffer.compression.memory.bytes",
@@ -84,11 +87,19 @@ public final class Compressor implements Measured {
     }
 
     private boolean take(long bytes, long bound) {
-        return held.getAndUpdate(now -> now + bytes <= bound ? now + bytes : now) + bytes <= bound;
+        if (!pool.tryTake(HeapPool.Use.COMPRESSION, bytes)) {
+            return false;
+        }
+        boolean taken = held.getAndUpdate(now -> now + bytes <= bound ? now + bytes : now) + bytes <= bound;
+        if (!taken) {
+            pool.add(-bytes);
+        }
+        return taken;
     }
 
     void release(long bytes) {
         held.addAndGet(-bytes);
+        pool.add(-bytes);
     }
 
     public void countCompressed(long plainBytes, long storedBytes) {

@@ -9,8 +9,7 @@ import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.time.Ticker;
-import io.coffer.common.unit.MemoryBudget;
-import io.coffer.gateway.core.cache.Caches;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.BucketPolicy;
 import java.nio.ByteBuffer;
@@ -26,8 +25,7 @@ public final class BucketDocuments {
     private static final long ENTRY_BYTES = 1600;
 
     /** Bytes of the documents that are kept, as they are stored, or as they are parsed for policies, which swell most. */
-    static final long MAX_BYTES =
-            Math.max(MemoryBudget.PROCESS.atMost(32L << 20), ENTRY_BYTES * Caches.bucketCapacity());
+    static final long MAX_BYTES = HeapShare.BUCKET_DOCUMENTS.bytes();
 
     private final MetadataService metadata;
     private final BucketCache buckets;

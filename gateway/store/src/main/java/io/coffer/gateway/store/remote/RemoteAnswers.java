@@ -1,6 +1,6 @@
 package io.coffer.gateway.store.remote;
 
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -15,7 +15,7 @@ final class RemoteAnswers {
     static final int UNCOUNTED_BYTES = 16 << 10;
 
     static final RemoteAnswers PROCESS =
-            new RemoteAnswers((int) MemoryBudget.PROCESS.atMost(64 << 20), Duration.ofSeconds(20));
+            new RemoteAnswers((int) HeapShare.REMOTE_ANSWERS.bytes(), Duration.ofSeconds(20));
 
     private final int maxBytes;
     private final Duration patience;

@@ -5,7 +5,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.job.JobException;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.tier.Retrieval;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -35,7 +35,7 @@ final class ArchiveWaits {
     private static final Duration PAUSE_PER_EXTENT = Duration.ofMillis(100);
 
     /** Further extents are ordered later. This bounds the memory, and the copies that could expire at the remote before they are fetched. */
-    private static final int MAX_ORDERS = (int) MemoryBudget.PROCESS.atMost(100_000);
+    private static final int MAX_ORDERS = HeapShare.ARCHIVE_ORDERS.entries(300);
 
     /** No work has come back for an order that is overdue by this time, as after the deletion of its version. */
     private static final Duration FORGOTTEN_AFTER = Duration.ofHours(6);

@@ -7,7 +7,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierExtents;
 import io.coffer.common.metadata.tier.TierQuery;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.tier.OwnedTier;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class LossSearch implements TierUpkeep.Task {
 
     /** The listed objects that one walk of the groups covers. Each takes eight bytes, and three times that while they are sorted. */
-    private static final int OBJECTS_PER_WALK = (int) MemoryBudget.PROCESS.atMost(2 << 20);
+    private static final int OBJECTS_PER_WALK = HeapShare.LOSS_SEARCH.entries(3 * Long.BYTES);
 
     /** After so many confirmed losses, the listing is believed. */
     private static final int MAX_CONFIRMED = 20;

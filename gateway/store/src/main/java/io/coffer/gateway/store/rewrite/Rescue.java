@@ -12,7 +12,7 @@ import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.tier.Retrieval;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierCommand;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.tier.OwnedTier;
@@ -37,7 +37,7 @@ final class Rescue implements TierUpkeep.Task {
     private static final Logger LOG = LoggerFactory.getLogger(Rescue.class);
 
     /** The remote objects that one walk looks for, which bounds the memory. */
-    private static final int OBJECTS_PER_WALK = (int) MemoryBudget.PROCESS.atMost(200_000);
+    private static final int OBJECTS_PER_WALK = HeapShare.RESCUE.entries(100);
 
     private final Rewrites rewrites;
     private final StorageClass tier;

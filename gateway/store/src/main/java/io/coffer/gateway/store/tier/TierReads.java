@@ -6,7 +6,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.tier.StorageClass;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentRange;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class TierReads implements RemoteExtents {
 
     private static final int BLOCK_BYTES = 4 << 20;
-    private static final long MAX_BLOCKS = Math.max(2, MemoryBudget.PROCESS.buffers(8));
+    private static final long MAX_BLOCKS = HeapShare.TIER_BLOCKS.entries(BLOCK_BYTES);
 
     /** Shorter reads are of tags and tables, which lie apart from the data. */
     private static final int MIN_SEQUENTIAL_BYTES = 32 << 10;

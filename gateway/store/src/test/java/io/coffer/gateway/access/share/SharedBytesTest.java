@@ -2,11 +2,29 @@ package io.coffer.gateway.access.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.unit.HeapPool;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SharedBytesTest {
+    @Test
+    void requestsGetOnlyTheRoomThatOtherWorkLeavesInThePool() {
+        HeapPool pool = new HeapPool(170L << 20);
+        SharedBytes requests = new SharedBytes("requests", pool);
+        Party party = new Party("tenant", "");
+        long half = pool.limit(HeapPool.Use.REQUESTS) / 2;
+
+        pool.add(half);
+        assertThat(requests.tryHold(party, half)).isNull();
+
+        pool.add(-half);
+        try (MemoryLease _ = requests.tryHold(party, half)) {
+            assertThat(pool.left(HeapPool.Use.REQUESTS)).isEqualTo(half);
+        }
+        assertThat(pool.left(HeapPool.Use.REQUESTS)).isEqualTo(2 * half);
+    }
+
     @Test
     void poolsWhoseSizesExceedTheHeapShareOneBound() {
         long heap = Runtime.getRuntime().maxMemory();

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.unit.HeapPool;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.compression.Compressor;
 import io.coffer.gateway.store.object.MemoryChunkStore.Fault;
@@ -157,14 +158,24 @@ class CompressedObjectDataTest extends CompressionFixture {
     }
 
     @Test
+    void compressionYieldsToOtherWorkInThePoolAndGivesItsMemoryBack() throws Exception {
+        long room = heap.left(HeapPool.Use.COMPRESSION);
+        assertThat(write(text(MIB), false)).allMatch(ExtentSlice::isCompressed);
+        assertThat(heap.left(HeapPool.Use.COMPRESSION)).isEqualTo(room);
+
+        heap.add(room);
+        assertThat(write(text(MIB), false)).noneMatch(ExtentSlice::isCompressed);
+    }
+
+    @Test
     void withLittleMemoryExtentsAreShorterAndWithNoneTheyAreNotCompressed() throws Exception {
         byte[] bytes = text(5 * MIB);
-        compressor = new Compressor(2 * MIB);
+        compressor = new Compressor(2 * MIB, heap);
         List<ExtentSlice> shorter = write(bytes, false);
         assertThat(shorter).hasSizeGreaterThan(1).allMatch(ExtentSlice::isCompressed);
         assertReads(shorter, bytes);
 
-        compressor = new Compressor(MIB);
+        compressor = new Compressor(MIB, heap);
         List<ExtentSlice> plain = write(bytes, false);
         assertThat(plain).noneMatch(ExtentSlice::isCompressed);
         assertThat(counted("untried")).isEqualTo(bytes.length);

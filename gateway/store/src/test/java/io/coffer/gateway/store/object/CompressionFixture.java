@@ -12,6 +12,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.unit.HeapPool;
 import io.coffer.gateway.store.compression.Compressor;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import java.io.ByteArrayOutputStream;
@@ -37,7 +38,8 @@ abstract class CompressionFixture extends ObjectDataFixture {
     final BufferPool pool = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 64);
 
     final ObjectReader downloads = new ObjectReader(metadata, places, pool, time);
-    Compressor compressor = new Compressor(64 << 20);
+    final HeapPool heap = new HeapPool(512L << 20);
+    Compressor compressor = new Compressor(64 << 20, heap);
 
     @BeforeEach
     void cluster() throws Exception {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.inspect;
 
+import io.coffer.common.unit.HeapShare;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -66,7 +67,7 @@ final class SupportBundle {
     /** The reports of so many nodes are in memory at once. */
     private static final int NODES_AT_ONCE = (int) MemoryBudget.PROCESS.atMost(16);
 
-    private static final int MAX_BYTES = (int) MemoryBudget.PROCESS.atMost(32 << 20);
+    private static final int MAX_BYTES = (int) HeapShare.SUPPORT_BUNDLE.bytes();
     private static final int MAX_REASON = 300;
 
     private final AdminParts parts;

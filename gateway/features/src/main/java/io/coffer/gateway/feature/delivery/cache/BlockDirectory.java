@@ -4,7 +4,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
-import io.coffer.common.unit.MemoryBudget;
+import io.coffer.common.unit.HeapShare;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -19,7 +19,7 @@ final class BlockDirectory {
     private static final String BLOCKS = "blocks";
 
     /** Each file takes some 130 bytes of the heap. */
-    private static final int MAX_FILES = (int) MemoryBudget.PROCESS.atMost(250_000);
+    private static final int MAX_FILES = HeapShare.INDEX_OF_DISK_CACHE.entries(130);
 
     private static final int PAGE_BYTES = 4096;
 

@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.delivery.cache;
 
 import io.coffer.common.io.CountedBytes;
+import io.coffer.common.unit.HeapShare;
 import java.util.ArrayDeque;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,7 +18,7 @@ final class MemoryBlocks {
     private static final int MIN_COUNTED_BYTES = 4096;
 
     /** Each entry takes some 300 bytes of the heap, and its key. */
-    private static final int MAX_BLOCKS = 50_000;
+    private static final int MAX_BLOCKS = HeapShare.INDEX_OF_MEMORY_CACHE.entries(300);
 
     /** The most blocks that are evicted in one go without freeing enough, because clients still hold them. */
     private static final int MAX_EVICTIONS = 2 * BlockId.BYTES / MIN_COUNTED_BYTES;
