@@ -222,15 +222,11 @@ public final class BackupRepository {
      * @throws BackupException if there is one that can't be read; it has to be deleted by its id first
      */
     public List<String> expire(ExpiryRule rule) throws IOException {
-        return expire(rule, 1);
+        Instant now = environment.clock().now();
+        return expire(rule.doubting(list().backups(), now), 1, now);
     }
 
-    /** The same with several threads that read back. */
-    public List<String> expire(ExpiryRule rule, int threads) throws IOException {
-        return expire(rule, threads, environment.clock().now());
-    }
-
-    /** The same at a given time. Later backups stay. */
+    /** The same at a time that the store trusts, with several threads that read back. Later backups stay. */
     public List<String> expire(ExpiryRule rule, int threads, Instant now) throws IOException {
         try (Lease lease = leaseOfOwner()) {
             BackupListing listing = list();

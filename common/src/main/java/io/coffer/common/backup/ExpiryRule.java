@@ -1,5 +1,6 @@
 package io.coffer.common.backup;
 
+import io.coffer.common.metadata.clock.TrustedTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +24,31 @@ public record ExpiryRule(int last, int days, Duration every) {
         if (last < 0 || days < 0 || last + days == 0) {
             throw new IllegalArgumentException("a rule keeps some backups or some days");
         }
+    }
+
+    /**
+     * The rule for a host whose clock no store confirms. Its days leave out the time since the newest backup, and any long gap between two backups
+     * until a {@link TrustedTime#TRIAL} of further backups has followed it, because the clock may have jumped there.
+     */
+    ExpiryRule doubting(List<BackupSummary> newestFirst, Instant now) {
+        long doubted = 0;
+        Instant newest = null;
+        Instant later = now;
+        for (BackupSummary backup : newestFirst) {
+            if (backup.time().isAfter(now)) {
+                continue;
+            }
+            Duration gap = Duration.between(backup.time(), later);
+            if (newest == null || gap.compareTo(TrustedTime.LARGE_JUMP) > 0) {
+                doubted += gap.toDays();
+            }
+            later = backup.time();
+            newest = newest == null ? later : newest;
+            if (Duration.between(later, newest).compareTo(TrustedTime.TRIAL) >= 0) {
+                break;
+            }
+        }
+        return days == 0 ? this : new ExpiryRule(last, (int) Math.min(Integer.MAX_VALUE, days + doubted), every);
     }
 
     /**

@@ -337,7 +337,7 @@ final class BackupRepositoryTest {
                 .isInstanceOf(DamagedException.class)
                 .hasMessageContaining("1 of its 4 files can't be restored, the first is 'groups/");
         assertThatThrownBy(() -> restore(repository, first.id())).isInstanceOf(DamagedException.class);
-        time.advance(Duration.ofMinutes(1));
+        time.advance(Duration.ofDays(2));
         BackupSummary second = backUp(repository, content);
         assertThat(second.newBytes()).isEqualTo(TestEnvironment.PIECE_BYTES);
         repository.read(second.id()).verify(read -> {});
@@ -415,6 +415,24 @@ final class BackupRepositoryTest {
         time.advance(Duration.ofDays(1000));
         assertThat(repository.expire(new ExpiryRule(0, 1))).isEmpty();
         assertThatThrownBy(() -> repository.delete("x")).hasMessageContaining("there is no backup 'x'");
+    }
+
+    @Test
+    void aJumpOfTheHostsClockCountsOnceAWeekOfBackupsHasFollowedIt() throws Exception {
+        BackupRepository repository = open();
+        ExpiryRule month = new ExpiryRule(0, 30);
+        String first = backUp(repository, content).id();
+        time.advance(Duration.ofDays(1));
+        String second = backUp(repository, content).id();
+        time.advance(Duration.ofDays(365));
+        assertThat(repository.expire(month)).isEmpty();
+        for (int day = 0; day < 7; day++) {
+            backUp(repository, content);
+            assertThat(repository.expire(month)).isEmpty();
+            time.advance(Duration.ofDays(1));
+        }
+        backUp(repository, content);
+        assertThat(repository.expire(month)).containsExactly(second, first);
     }
 
     @Test
