@@ -168,8 +168,8 @@ public final class OrphanCollector implements Step, Resumable {
             beginDisks(map);
         }
         List<OrphanPass> ready = ready(map);
-        long bornBefore = clock.millis() - minAge.toMillis();
-        if (ready.isEmpty() || bornBefore <= 0) {
+        long bornBefore = ready.isEmpty() ? 0 : calls.trustedNow() - minAge.toMillis();
+        if (bornBefore <= 0) {
             return end();
         }
         // Counting comes first, so that a disk with too many orphans is known before the others delete.

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -62,8 +63,9 @@ final class OrphanSweep implements TierUpkeep.Task {
                             : state);
             return false;
         }
-        long bornBefore =
-                isFenced ? Long.MAX_VALUE : rewrites.metadata.idClock().millis() - MIN_AGE.toMillis();
+        long bornBefore = isFenced
+                ? Long.MAX_VALUE
+                : TrustedTime.at(rewrites.metadata, rewrites.metadata.idClock().millis()) - MIN_AGE.toMillis();
         OwnedTier.Page page = rewrites.tiers.own(swept).list(position);
         Map<Boolean, List<TierObject>> byHold = unnamed(rewrites, page.objects()).stream()
                 .collect(Collectors.partitioningBy(object -> object.extent().birthMillis() < heldBeforeMillis));
