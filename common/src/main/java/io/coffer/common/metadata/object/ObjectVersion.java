@@ -50,7 +50,12 @@ public record ObjectVersion(
         if (restoration != null) {
             return TimeUnit.MICROSECONDS.toMillis(Math.max(version.sequence(), restoration.micros()));
         }
-        return provenance.datedMillis() == 0 ? modifiedMillis : TimeUnit.MICROSECONDS.toMillis(version.sequence());
+        if (provenance.datedMillis() == 0) {
+            return modifiedMillis;
+        }
+        return provenance.arrivedMillis() != 0
+                ? provenance.arrivedMillis()
+                : TimeUnit.MICROSECONDS.toMillis(version.sequence());
     }
 
     public ObjectVersion withContent(int otherParts, @Nullable StoredChecksum otherChecksum) {

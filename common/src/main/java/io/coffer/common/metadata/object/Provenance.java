@@ -209,7 +209,7 @@ public record Provenance(
                 alteredMicros);
     }
 
-    /** For the listing of a version of this cluster whose date differs from its arrival. No row stores that. */
+    /** For a version of this cluster whose sequence differs from its arrival. A row stores that only if the sequence follows a replica that is ahead. */
     public Provenance withArrival(long millis) {
         return new Provenance(
                 source, millis, foreignId, absent, revision, stamps, receipts, restoration, datedMillis, alteredMicros);

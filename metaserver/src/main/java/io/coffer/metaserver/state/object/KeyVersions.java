@@ -6,6 +6,7 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.clock.TrustedTime;
 import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.tier.ClassMark;
@@ -20,6 +21,7 @@ import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,10 +153,18 @@ public final class KeyVersions {
         return BucketLog.nextVersion(tx, scope.bucket(), newest == null ? tick : Math.max(tick, newest.sequence() + 1));
     }
 
-    /** A version with the next sequence, with the present as its date. The sequence is that date unless a clock was ahead. */
+    /** A version with the next sequence, with the present as its date. The sequence is that date unless a clock was ahead, here or at a replica's source. */
     public StoredVersion dated(StoredVersion version) {
         Stamp stamp = scope.stamp();
-        return stamp.isAhead() ? version.withProvenance(version.provenance().dated(stamp.dateMillis())) : version;
+        Provenance provenance = version.provenance();
+        boolean followsReplica =
+                TimeUnit.MICROSECONDS.toMillis(version.sequence()) - stamp.nowMillis() > TrustedTime.MAX_SKEW.toMillis()
+                        && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6);
+        if (followsReplica) {
+            return version.withProvenance(
+                    provenance.withArrival(stamp.nowMillis()).dated(stamp.dateMillis()));
+        }
+        return stamp.isAhead() ? version.withProvenance(provenance.dated(stamp.dateMillis())) : version;
     }
 
     /** A delete marker with the next sequence. */

@@ -45,6 +45,9 @@ public final class ReplicaRules {
     /** The clock of another site may be ahead by so much. New versions of a key are dated after its replicas. */
     private static final Duration MAX_AHEAD = Duration.ofDays(1);
 
+    /** The ids and stamps of a site stay ahead after its clock is corrected. They only order, so this bound merely prevents an overflow. */
+    private static final Duration MAX_IDS_AHEAD = Duration.ofDays(100 * 365);
+
     private static final long MICROS_PER_MILLI = 1000;
     private static final int MAX_BATCH = 1000;
 
@@ -149,7 +152,11 @@ public final class ReplicaRules {
         if (date < 0 || (restoration != null && given.deleteMarker())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "The restored date of the version is invalid.");
         }
-        if (Math.max(date, latest / MICROS_PER_MILLI) > scope.stamp().nowMillis() + MAX_AHEAD.toMillis()) {
+        Duration idsAhead =
+                ClusterVersionRules.hasReached(scope.tx(), KnownVersions.RELEASE_0_6) ? MAX_IDS_AHEAD : MAX_AHEAD;
+        long now = scope.stamp().nowMillis();
+        if (given.modifiedMillis() > now + MAX_AHEAD.toMillis()
+                || latest / MICROS_PER_MILLI > now + idsAhead.toMillis()) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "The version is dated more than a day ahead of this cluster's clock.");
         }

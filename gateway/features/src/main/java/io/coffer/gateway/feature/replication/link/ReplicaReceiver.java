@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication.link;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.Query;
@@ -112,8 +113,15 @@ public record ReplicaReceiver(OwnSite site, boolean ofPair) {
                                 bucket,
                                 ContentHeaders.ofReplica(given.attributes()).withAcl(grants ? acl : null)),
                 Provenance.of(Provenance.Source.COFFER, given.provenance().foreignId())
+                        .dated(datedMillis(given))
                         .restored(restoration(bucket, given, sender))
                         .with(new Provenance.Stamps(stamps.tags(), stamps.hold(), grants ? stamps.acl() : 0)));
+    }
+
+    /** The date of a version whose id is ahead of it, or 0. */
+    private long datedMillis(ObjectVersion given) throws RequestException {
+        long millis = given.provenance().datedMillis();
+        return millis > 0 && site.metadata().hasReached(KnownVersions.RELEASE_0_6) ? millis : 0;
     }
 
     /** A restoration renews the age of a version, so only a sender that may delete it does that to one of the bucket's own. */
