@@ -6,6 +6,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.split.Fork;
 import io.coffer.metaserver.command.ChangesHash;
 import io.coffer.metaserver.command.CommandBatch;
@@ -25,6 +26,7 @@ import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.UnwatchedTime;
+import io.coffer.metaserver.state.bucket.PartitionRules;
 import io.coffer.metaserver.state.content.QueueClock;
 import io.coffer.metaserver.state.split.SplitRules;
 import io.coffer.metaserver.store.AppliedIndex;
@@ -174,12 +176,13 @@ public final class GroupMachine implements AutoCloseable {
         List<Outcome> outcomes = new ArrayList<>(batch.envelopes().size());
         long time = clock;
         OptionalLong watched = watched(term, batch);
-        long lockTime = LockClock.after(lockClock, batch.stampMicros(), watched.orElse(0));
         if (store.kind() == GroupKind.BUCKET) {
             QueueClock.advance(tx, clock, batch.stampMicros(), watched);
         }
         boolean doubtsClock = store.version() >= KnownVersions.RELEASE_0_6;
-        UnwatchedTime lead = doubtsClock ? unwatched.advance(tx, batch.stampMicros(), lockTime) : unwatched;
+        UnwatchedTime.Clocks clocks = advanceClocks(tx, batch, watched.orElse(0), doubtsClock);
+        long lockTime = clocks.lockClock();
+        UnwatchedTime lead = clocks.unwatched();
         for (CommandBatch.Envelope envelope : batch.envelopes()) {
             long micros = Math.max(time + 1, batch.stampMicros());
             Stamp stamp =
@@ -195,6 +198,27 @@ public final class GroupMachine implements AutoCloseable {
         lockClock = lockTime;
         unwatched = lead;
         return outcomes;
+    }
+
+    private UnwatchedTime.Clocks advanceClocks(Transaction tx, CommandBatch batch, long watched, boolean doubtsClock) {
+        long timeOfDay = batch.stampMicros();
+        long lockTime = LockClock.after(lockClock, timeOfDay, watched);
+        if (!doubtsClock) {
+            return new UnwatchedTime.Clocks(lockTime, unwatched);
+        }
+        return getsFirstPartition(tx, batch)
+                ? unwatched.reset(tx, timeOfDay)
+                : unwatched.advance(tx, timeOfDay, lockTime, lockTime - lockClock, Math.max(0, watched));
+    }
+
+    /** The clocks of a bucket group begin with its first bucket, because no client has confirmed the time of the group's founding. */
+    private static boolean getsFirstPartition(Transaction tx, CommandBatch batch) {
+        for (CommandBatch.Envelope envelope : batch.envelopes()) {
+            if (envelope.command() instanceof PartitionCommand.OpenPartition) {
+                return !PartitionRules.hasAny(tx);
+            }
+        }
+        return false;
     }
 
     /** Skips an entry that cannot be applied, at an operator's request: it counts as applied, and changes nothing. */

@@ -45,7 +45,7 @@ public final class Stamp {
      */
     public static Stamp of(long micros, long lockMicros, long timeOfDay, UnwatchedTime unwatched) {
         long confirmed = lockMicros + unwatched.believed();
-        long present = timeOfDay < lockMicros ? confirmed : timeOfDay;
+        long present = Math.max(confirmed, timeOfDay);
         long date = micros - present > MAX_SKEW_MICROS ? present : micros;
         return new Stamp(micros, lockMicros, date, Math.min(date, confirmed + SLACK_MICROS));
     }

@@ -10,19 +10,20 @@ import java.util.Objects;
 /**
  * The time that a group believes to have passed without a leader to measure it. The lock clock plus this time is the group's {@link TrustedTime}.
  *
- * <p>Downtime and a clock that was set ahead look alike: the time of day leads the lock clock. Such a lead is believed only after it has lasted for
- * {@link TrustedTime#TRIAL} on the lock clock. All values are in microseconds. The rows need cluster version 9, and change only when the lead does.
+ * <p>Downtime looks like a clock that was set ahead, and the correction of such a clock like one that was set back. So a step of the time of day in
+ * either direction is believed only after it has lasted for {@link TrustedTime#TRIAL} of measured time. All values are in microseconds. The rows need
+ * cluster version 9.
  *
- * @param believed the lead that has passed a trial
- * @param claimed the larger lead that is on trial; 0 for none
- * @param claimedAt the time of the lock clock at which that trial began
+ * @param believed the lead of the time of day over the lock clock that has passed a trial
+ * @param step the difference from that lead that is on trial; 0 for none
+ * @param lasted the measured time for which the step has lasted
  * @param seen the latest lead, to within {@link TrustedTime#SLACK}
  * @param jumped the lead after the last {@link TrustedTime#LARGE_JUMP}, until that is believed or corrected; 0 for none
  */
-public record UnwatchedTime(long believed, long claimed, long claimedAt, long seen, long jumped) {
+public record UnwatchedTime(long believed, long step, long lasted, long seen, long jumped) {
     private static final byte[] BELIEVED = Keys.utf8("unwatched");
-    private static final byte[] CLAIMED = Keys.utf8("unwatched_claim");
-    private static final byte[] CLAIMED_AT = Keys.utf8("unwatched_claim_at");
+    private static final byte[] STEP = Keys.utf8("unwatched_step");
+    private static final byte[] LASTED = Keys.utf8("unwatched_lasted");
     private static final byte[] SEEN = Keys.utf8("unwatched_seen");
     private static final byte[] JUMPED = Keys.utf8("unwatched_jump");
 
@@ -31,11 +32,17 @@ public record UnwatchedTime(long believed, long claimed, long claimedAt, long se
     private static final long TRIAL = TrustedTime.TRIAL.toMillis() * MICROS_PER_MILLI;
     private static final long LARGE_JUMP = TrustedTime.LARGE_JUMP.toMillis() * MICROS_PER_MILLI;
 
+    /** The start of 2020. A clock that falls back before it has lost its time, and is never believed. */
+    private static final long EARLIEST = 1_577_836_800_000_000L;
+
+    /** A group's clocks after a batch. */
+    public record Clocks(long lockClock, UnwatchedTime unwatched) {}
+
     public static UnwatchedTime read(Reader rows) {
         return new UnwatchedTime(
                 number(rows, BELIEVED),
-                number(rows, CLAIMED),
-                number(rows, CLAIMED_AT),
+                number(rows, STEP),
+                number(rows, LASTED),
                 number(rows, SEEN),
                 number(rows, JUMPED));
     }
@@ -48,36 +55,61 @@ public record UnwatchedTime(long believed, long claimed, long claimedAt, long se
         return Objects.requireNonNullElse(rows.get(Tables.NUMBERS, row), 0L);
     }
 
+    /** Takes the time of day without a trial, for a group in which nothing rests on the clocks. */
+    public Clocks reset(Transaction tx, long timeOfDay) {
+        return store(tx, timeOfDay, new UnwatchedTime(0, 0, 0, 0, 0));
+    }
+
     /**
-     * Takes note of a batch, and stores a change.
+     * Takes note of a batch. If a time before the lock clock passes its trial, the lock clock goes back to it, which ends nothing early.
      *
      * @param timeOfDay the leader's clock at the batch
      * @param lockClock the lock clock after the batch
+     * @param advanced the time by which the batch has advanced the lock clock
+     * @param watched the time that the leader has measured since the last batch
      */
-    public UnwatchedTime advance(Transaction tx, long timeOfDay, long lockClock) {
-        UnwatchedTime next = after(timeOfDay - lockClock, lockClock).seeing(timeOfDay - lockClock);
-        if (!next.equals(this)) {
-            tx.put(Tables.NUMBERS, BELIEVED, next.believed);
-            tx.put(Tables.NUMBERS, CLAIMED, next.claimed);
-            tx.put(Tables.NUMBERS, CLAIMED_AT, next.claimedAt);
-            tx.put(Tables.NUMBERS, SEEN, next.seen);
-            tx.put(Tables.NUMBERS, JUMPED, next.jumped);
+    public Clocks advance(Transaction tx, long timeOfDay, long lockClock, long advanced, long watched) {
+        long lead = timeOfDay - lockClock;
+        // The lead shrinks while the lock clock catches up.
+        long expected = Math.clamp(lead, Math.max(0, believed - Math.max(0, advanced - watched)), believed);
+        long difference = lead - expected;
+        UnwatchedTime next;
+        if (Math.abs(difference) <= SLACK) {
+            next = with(Math.clamp(lead, 0, expected), 0, 0);
+        } else if (difference < 0 && timeOfDay < EARLIEST) {
+            next = with(expected, 0, 0);
+        } else if (Long.signum(difference) != Long.signum(step)) {
+            next = with(expected, difference, 0);
+        } else {
+            long lasting = Math.abs(difference) < Math.abs(step) ? difference : step;
+            if (lasted + watched < TRIAL) {
+                next = with(expected, lasting, lasted + watched);
+            } else if (expected + lasting >= 0) {
+                next = with(expected + lasting, 0, 0);
+            } else {
+                return reset(tx, lockClock + expected + lasting);
+            }
         }
-        return next;
+        return store(tx, lockClock, next.seeing(lead));
     }
 
-    private UnwatchedTime after(long lead, long lockClock) {
-        if (lead <= believed + SLACK) {
-            // The lead shrinks while the lock clock catches up. A clock that is behind the lock clock proves nothing.
-            return new UnwatchedTime(lead >= 0 && lead < believed - SLACK ? lead : believed, 0, 0, seen, jumped);
+    private UnwatchedTime with(long newBelieved, long newStep, long newLasted) {
+        return new UnwatchedTime(newBelieved, newStep, newLasted, seen, jumped);
+    }
+
+    private Clocks store(Transaction tx, long lockClock, UnwatchedTime next) {
+        store(tx, BELIEVED, believed, next.believed);
+        store(tx, STEP, step, next.step);
+        store(tx, LASTED, lasted, next.lasted);
+        store(tx, SEEN, seen, next.seen);
+        store(tx, JUMPED, jumped, next.jumped);
+        return new Clocks(lockClock, next);
+    }
+
+    private static void store(Transaction tx, byte[] row, long before, long after) {
+        if (after != before) {
+            tx.put(Tables.NUMBERS, row, after);
         }
-        if (claimed == 0) {
-            return new UnwatchedTime(believed, lead, lockClock, seen, jumped);
-        }
-        if (lockClock - claimedAt >= TRIAL) {
-            return new UnwatchedTime(Math.min(claimed, lead), 0, 0, seen, jumped);
-        }
-        return lead < claimed - SLACK ? new UnwatchedTime(believed, lead, claimedAt, seen, jumped) : this;
     }
 
     /** Tells one large jump from the many small ones of a store that is switched off every night. */
@@ -88,8 +120,8 @@ public record UnwatchedTime(long believed, long claimed, long claimedAt, long se
         long jump = lead - seen > LARGE_JUMP ? lead : jumped;
         return new UnwatchedTime(
                 believed,
-                claimed,
-                claimedAt,
+                step,
+                lasted,
                 Math.abs(lead - seen) > SLACK ? lead : seen,
                 jump > believed + LARGE_JUMP && jump < lead + LARGE_JUMP ? jump : 0);
     }

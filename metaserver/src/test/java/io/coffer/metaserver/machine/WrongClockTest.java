@@ -44,6 +44,7 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Snapshot;
 import io.coffer.metaserver.store.Tables;
@@ -61,12 +62,15 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of a bucket group whose leader has had a wrong clock. */
 final class WrongClockTest {
     private static final long HOUR = Duration.ofHours(1).toMillis();
     private static final long DAY = 24 * HOUR;
     private static final long YEAR = 365 * DAY;
+    private static final long TRIAL = TrustedTime.TRIAL.toMillis();
     private static final Versioning VERSIONED = Versioning.ENABLED;
     private static final WriteCondition ALWAYS = WriteCondition.NONE;
     private static final ObjectAttributes PLAIN = ObjectAttributes.EMPTY;
@@ -230,6 +234,61 @@ final class WrongClockTest {
         long seen = put("first").modifiedMillis();
         restartWithClockAhead(HOUR - group.nowMillis());
         assertThat(newest("first").modifiedMillis()).isEqualTo(seen);
+        group.pass(TRIAL + DAY);
+        assertThat(put("first").modifiedMillis()).isEqualTo(seen);
+    }
+
+    /** After 30 days of downtime, the first step stays after the lock clock, and the second goes before it. */
+    @ParameterizedTest
+    @ValueSource(ints = {20, 365})
+    void aClockThatIsSetBackIsBelievedOnlyAfterItsTrial(int days) throws RefusedException {
+        upgrade();
+        restartWithClockAhead(30 * DAY);
+        group.pass(TRIAL);
+        long seen = put("first").modifiedMillis();
+        restartWithClockAhead(-days * DAY);
+        group.pass(TRIAL - HOUR);
+        assertThat(put("first").modifiedMillis()).isEqualTo(seen);
+        group.pass(HOUR);
+        assertThat(put("first").modifiedMillis()).isEqualTo(group.nowMillis());
+        assertThat(lockMillis()).isLessThanOrEqualTo(group.nowMillis());
+    }
+
+    @Test
+    void aLockClockThatCatchesUpIsNoStepBack() throws RefusedException {
+        upgrade();
+        restartWithClockAhead(3 * DAY);
+        for (int week = 0; week < 30; week++) {
+            group.pass(TRIAL);
+            put("first");
+        }
+        assertThat(lockMillis()).isEqualTo(group.nowMillis());
+        assertThat(unwatchedRows()).startsWith(0L, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-55, -1, 1})
+    void theClocksOfAGroupBeginWithItsFirstBucket(
+            int errorYears, @TempDir(factory = MemoryTempDirFactory.class) Path other) throws RefusedException {
+        group.close();
+        group = TestGroup.existing(other);
+        group.setAhead(errorYears * YEAR);
+        upgrade();
+        group.changeLeader();
+        group.setAhead(-errorYears * YEAR);
+        tell(TestGroup.openPartition("", ""));
+        assertThat(List.of(put("first").modifiedMillis(), lockMillis())).containsOnly(group.nowMillis());
+
+        long before = lockMillis();
+        group.setAhead(YEAR);
+        tell(TestGroup.openPartition("", ""));
+        assertThat(lockMillis()).as("with a bucket").isEqualTo(before);
+    }
+
+    private long lockMillis() {
+        try (Snapshot rows = group.snapshot()) {
+            return Stamp.after(rows).lockMillis();
+        }
     }
 
     @Test
@@ -262,8 +321,10 @@ final class WrongClockTest {
         assertThat(unwatchedRows()).as("at version 8").containsOnlyNulls();
         upgrade();
         put("first");
-        long lockMicros = (group.nowMillis() - 2 * HOUR) * 1000;
-        assertThat(unwatchedRows()).containsExactly(0L, 7_200_000_000L, lockMicros, 7_200_000_000L, 0L);
+        assertThat(unwatchedRows()).containsExactly(null, 7_200_000_000L, null, 7_200_000_000L, null);
+        group.pass(1000);
+        put("first");
+        assertThat(unwatchedRows()).containsExactly(null, 7_199_980_000L, 1_000_000L, 7_200_000_000L, null);
     }
 
     @Test
@@ -279,7 +340,7 @@ final class WrongClockTest {
 
     private List<Long> unwatchedRows() {
         try (Snapshot rows = group.snapshot()) {
-            return Stream.of("unwatched", "unwatched_claim", "unwatched_claim_at", "unwatched_seen", "unwatched_jump")
+            return Stream.of("unwatched", "unwatched_step", "unwatched_lasted", "unwatched_seen", "unwatched_jump")
                     .map(name -> rows.get(Tables.NUMBERS, Keys.utf8(name)))
                     .toList();
         }

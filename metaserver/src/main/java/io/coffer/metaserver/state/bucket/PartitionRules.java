@@ -24,6 +24,8 @@ import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.quota.AllowanceRules;
 import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Transaction;
 
 /** Starting and ending to serve partitions. A closed partition keeps its row: a late command must not find it new. */
@@ -41,6 +43,13 @@ public final class PartitionRules {
             case PartitionCommand.ClosePartition c -> close(tx, stamp, c);
             case PartitionCommand.ReopenPartition c -> reopen(tx, stamp, c);
         };
+    }
+
+    /** Whether the group has ever had a partition. */
+    public static boolean hasAny(Reader reader) {
+        try (Rows<StoredPartition> rows = reader.scan(BucketRows.PARTITIONS, new byte[0], null)) {
+            return rows.valid();
+        }
     }
 
     Reply open(Transaction tx, Stamp stamp, OpenPartition c) throws RefusedException {
