@@ -2,7 +2,6 @@ package io.coffer.it.model;
 
 import static io.coffer.it.model.Bucket.Trait.VERSIONED;
 import static io.coffer.it.model.Bucket.Trait.WATCHED;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.it.store.RawResponse;
 import java.net.URLDecoder;
@@ -48,10 +47,13 @@ final class Checks {
         this.store = scene.store;
     }
 
+    void processes() {
+        scene.hosts().forEach(host -> host.brokenBounds().forEach(scene::report));
+        scene.journal.requireNoFailure();
+    }
+
     void afterRound() {
-        for (Host host : scene.hosts()) {
-            assertThat(host.isRunning()).as("%s is running", host.name).isTrue();
-        }
+        processes();
         scene.model.buckets.forEach(bucket -> Stored.abortUploads(bucket.site, bucket.name));
         awaitReplication();
         scene.journal.note("check: replication is current");

@@ -22,7 +22,10 @@ enum Deployment {
                             directory,
                             DISKS,
                             with(
-                                    with(environment, "COFFER_STORAGE_PROTECTION", PROTECTION),
+                                    with(
+                                            with(environment, "COFFER_MEMORY", "512MiB"),
+                                            "COFFER_STORAGE_PROTECTION",
+                                            PROTECTION),
                                     "COFFER_STORAGE_PACK_AFTER",
                                     PACK_AFTER))
                     .awaitReady();

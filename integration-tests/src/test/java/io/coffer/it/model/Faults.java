@@ -98,16 +98,20 @@ final class Faults {
         }
     }
 
-    /** Another program leaves 8 % of every disk of a site. */
     private void shorten(Host host) throws IOException {
+        withShortage(scene.store.hosts.contains(host) ? scene.store.hosts : List.of(host), 8, () -> last(12));
+    }
+
+    /** Runs some work while another program leaves a percentage of every disk of some hosts. */
+    void withShortage(List<Host> hosts, int percent, Runnable work) throws IOException {
         List<Path> files = new ArrayList<>();
         try {
-            for (Host each : scene.store.hosts.contains(host) ? scene.store.hosts : List.of(host)) {
+            for (Host each : hosts) {
                 for (LoopFileSystem disk : each.disks) {
-                    files.add(disk.leave(Files.getFileStore(disk.root()).getTotalSpace() / 100 * 8));
+                    files.add(disk.leave(Files.getFileStore(disk.root()).getTotalSpace() / 100 * percent));
                 }
             }
-            last(12);
+            work.run();
         } finally {
             for (Path file : files) {
                 Files.delete(file);

@@ -6,6 +6,7 @@ import io.coffer.it.LoopFileSystem;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One process of Coffer with its disks. It keeps its ports and its log through restarts. */
@@ -35,6 +37,7 @@ final class Host implements AutoCloseable {
     private volatile boolean isReady;
     private volatile String startLog = "";
     private long logStart;
+    private volatile boolean hasEndedItself;
 
     /** @param port that of S3; the admin API has the next one */
     Host(Path directory, int port, Map<String, String> environment) {
@@ -101,6 +104,9 @@ final class Host implements AutoCloseable {
     }
 
     void kill() {
+        if (isReady && !isRunning()) {
+            hasEndedItself = true;
+        }
         isReady = false;
         ProcessHandle running = process;
         if (running != null) {
@@ -112,6 +118,22 @@ final class Host implements AutoCloseable {
     boolean isRunning() {
         ProcessHandle running = process;
         return running != null && Liveness.isAlive(running);
+    }
+
+    /** Looks at all its starts so far. Call it while the host should be running. */
+    List<Finding> brokenBounds() {
+        List<Finding> findings = new ArrayList<>();
+        if (hasEndedItself || !isRunning()) {
+            findings.add(Finding.of(Promise.MEMORY, name + " has ended by itself"));
+        }
+        try (Stream<String> lines = Files.lines(log(), StandardCharsets.ISO_8859_1)) {
+            lines.filter(line -> line.contains(OutOfMemoryError.class.getName()))
+                    .findFirst()
+                    .ifPresent(line -> findings.add(Finding.of(Promise.MEMORY, name + " has logged " + line)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return findings;
     }
 
     boolean isReady() {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Disaster. A cluster loses all system disks but that of one metaserver, and is recovered. Then, in three runs of four, all metadata are
  *       destroyed and the last backup is restored.
  *   <li>Emptying. Every object and view is deleted, and eight days pass. The short run on a single node restarts it instead of waiting for the job
- *       that releases data.
+ *       that releases data. A single node must then keep its {@link Reserve}.
  *   <li>Theft. One more round writes versions in compliance mode. A cluster then loses all system disks and a data disk, and is recovered with the
  *       other disks in other hosts. Then the {@link Thief} acts. The buckets with a window are recovered afterwards, and a further one is rolled back
  *       over {@link LostChunks}. Last come the {@link StolenKeys}.
@@ -121,6 +121,9 @@ final class ModelRun {
             Disaster.strike(scene, checks, backup.get(), isBackupOld);
         }
         Emptying.emptyEverything(scene, checks);
+        if (!scene.store.isCluster()) {
+            new Reserve(scene).play(faults);
+        }
 
         scene.lockMode = Lock.COMPLIANCE;
         scene.views.setWindows(Views.LONG_WINDOW);
@@ -140,6 +143,7 @@ final class ModelRun {
             new Guards(scene).play(random, faults);
         }
         ClockJump.play(scene);
+        checks.processes();
         scene.journal.end();
     }
 
@@ -159,6 +163,9 @@ final class ModelRun {
                 operator.backUp();
             }
             actors.add(threads.submit(actor(ACTS_OF_OPERATOR, 700, operator::act)));
+            for (String route : Operator.LONG_ANSWERS) {
+                actors.add(threads.submit(() -> operator.readLongAnswer(route), null));
+            }
             long faultSeed = random.nextLong();
             actors.add(threads.submit(() -> {
                 faults.cause(faultSeed);

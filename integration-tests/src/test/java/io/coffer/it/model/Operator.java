@@ -32,6 +32,10 @@ final class Operator {
     /** The classes that clients and rules name. The ordinary remote tier is the most frequent. */
     private static final List<String> CLASSES = List.of("WARM", "WARM", "CODED", ARCHIVE, DEEP);
 
+    /** The routes whose answers take the most memory. */
+    static final List<String> LONG_ANSWERS =
+            List.of("support-bundle", "audit", "requests", "history", "volumes", "openapi.json");
+
     /** Each tolerates the one fault that happens at a time. */
     private static final List<String> POLICIES = List.of("ec-2+1", "ec-2+1", "replica-2", "replica-3");
 
@@ -183,6 +187,13 @@ final class Operator {
     /** The maintenance ends by itself, at the latest with the next step of the clock. */
     private void maintainHost() {
         order("POST", "hosts/" + Choice.any(random, store.hosts).name + "/maintain", Map.of("duration", "1min"));
+    }
+
+    /** It uses no state of the operator, so any thread may call it. A fault may refuse the call. */
+    void readLongAnswer(String route) {
+        RawResponse answer = store.tryAdmin("GET", route, Map.of());
+        scene.journal.note("operator: GET " + route + ": " + Site.describe(answer));
+        scene.journal.count(route, answer.status() == 200);
     }
 
     /** Most alarms last only as long as a fault, so the checks after a round do not see them. */

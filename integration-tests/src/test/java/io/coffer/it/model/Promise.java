@@ -30,6 +30,9 @@ enum Promise {
     PROTOCOLS("Every protocol sees the same object, and a partial change keeps its attributes"),
     COPIES("A copy has the bytes and the ETag of one whole version, also if its source is overwritten meanwhile"),
     CLOCK("A start with a clock that is ahead expires nothing early"),
+    /** The admin calls with the longest answers run side by side in every round. The single node has the smallest memory budget. */
+    MEMORY("No process runs out of memory or ends by itself"),
+    RESERVE("Bytes that return from a tier wait before they take the room that is kept for clients"),
     /** Replication must become current, and {@code replication verify} makes the comparison. */
     REPLICAS("Replication reports that both sites agree"),
     /** The webhook refuses one event in each round, which must arrive when the events set aside are resent. */
