@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeQuery;
 import io.coffer.common.metadata.change.Subscription;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -27,6 +29,7 @@ import io.coffer.gateway.feature.replication.link.OwnSite;
 import io.coffer.gateway.feature.replication.link.Peer;
 import io.coffer.gateway.feature.replication.link.ReplicaFrame;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
+import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.state.change.BucketLog;
@@ -248,6 +251,28 @@ class SplitReplicationTest {
                                 0,
                                 provenance),
                         false);
+    }
+
+    @Test
+    void anAdoptionThatWaitsForRoomIsOverdueSinceItsLastOrder() throws Exception {
+        long asked = time.millis();
+        Adoption adoption = new Adoption("remote", "old", true, Adoption.Stage.ADOPTING, 1, asked, true, null);
+        ByteBuffer definition = ByteBuffer.wrap(JsonMapper.shared().writeValueAsBytes(adoption));
+        BucketId id = source.bucket().id();
+        source.site()
+                .subscriptions()
+                .change(source.bucket(), _ -> List.of(new Subscription(SourceEntry.CONSUMER, definition, true, 0)));
+
+        source.turn(PARENT, SourceEntry.CONSUMER).advance(0, BackgroundRoom.WAITS);
+
+        ChangeLogsReply.Consumer waiting = source.groups()
+                .ask(PARENT, new ChangeQuery.GetChangeLog(id))
+                .logs()
+                .getFirst()
+                .consumers()
+                .getFirst();
+        assertThat(source.adoptions().oldestMillis(PARENT, id, waiting, time.millis()))
+                .isEqualTo(asked);
     }
 
     @Test

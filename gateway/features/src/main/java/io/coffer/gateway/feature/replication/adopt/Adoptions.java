@@ -372,8 +372,21 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
 
     /** A long adoption is not late, but one that a failure holds up is. */
     @Override
-    public long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis) {
+    public long oldestMillis(GroupId group, BucketId bucket, ChangeLogsReply.Consumer consumer, long nowMillis)
+            throws RequestException {
         ChangeCursor cursor = consumer.cursor();
-        return cursor.failure().isEmpty() || cursor.wakeMillis() <= 1 ? Long.MAX_VALUE : cursor.wakeMillis();
+        if (cursor.failure().isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        if (cursor.wakeMillis() > 1) {
+            return cursor.wakeMillis();
+        }
+        // An operator's order wakes the cursor without a time, and it gets one only when the pass makes progress.
+        Bucket adopting = logs.bucket(bucket).orElse(null);
+        return adopting == null
+                ? Long.MAX_VALUE
+                : of(adopting)
+                        .map(one -> Math.max(one.startedMillis(), one.askedMillis()))
+                        .orElse(Long.MAX_VALUE);
     }
 }
