@@ -31,6 +31,7 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.address.AddressSignal;
 import io.coffer.gateway.feature.address.LocalNetwork;
+import io.coffer.gateway.store.kms.RootKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -124,7 +125,8 @@ public final class GatewayProcess implements RoleProcess {
                             local.chunkStores(context.node(), stores),
                             map,
                             policy,
-                            EncryptionRoots.given(config.encryption(), random)),
+                            EncryptionRoots.of(
+                                    config.encryption(), node.clusterKey(), RootKeys.Origin.CLUSTER, random)),
                     new GatewayRole.Health(
                             () -> stopping
                                     ? Optional.of("it is about to end")

@@ -28,8 +28,8 @@ public final class EncryptionRoots {
 
     private EncryptionRoots() {}
 
-    /** The encryption keys of a cluster process. Without one, only customer-provided keys encrypt. */
-    public static RootKeys given(EncryptionConfig config, SecureRandom random) throws StartException {
+    /** The keys that the operator has configured. The first one wraps. */
+    public static List<RootKey> given(EncryptionConfig config, SecureRandom random) throws StartException {
         List<RootKey> keys = new ArrayList<>();
         if (!config.rootKey().isEmpty()) {
             keys.add(local("encryption.root-key", config.rootKey(), random));
@@ -47,15 +47,20 @@ public final class EncryptionRoots {
         for (String file : config.previousRootKeyFiles()) {
             keys.add(local(file, read(file), random));
         }
-        return keys.isEmpty() ? RootKeys.NONE : new RootKeys(keys, true);
+        return keys;
     }
 
-    /** The encryption keys of a single-node deployment. Its own key is the encryption key until one is configured, and still unwraps afterwards. */
-    public static RootKeys withOwn(EncryptionConfig config, ClusterKey own, SecureRandom random) throws StartException {
-        RootKeys given = given(config, random);
-        List<RootKey> keys = new ArrayList<>(given.keys());
+    /**
+     * The encryption keys of a gateway. The cluster key is the built-in one: it wraps until the operator configures another, and still unwraps afterwards.
+     *
+     * @param builtIn the origin if none is configured
+     */
+    public static RootKeys of(EncryptionConfig config, ClusterKey own, RootKeys.Origin builtIn, SecureRandom random)
+            throws StartException {
+        List<RootKey> keys = new ArrayList<>(given(config, random));
+        RootKeys.Origin origin = keys.isEmpty() ? builtIn : RootKeys.Origin.OPERATOR;
         keys.add(new LocalRootKey(own, random));
-        return new RootKeys(keys, given.given());
+        return new RootKeys(keys, origin);
     }
 
     /** Warns of files with secrets that others than this process' user can read. */

@@ -136,7 +136,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             }
             StoreKeys storeKeys = StoreKeys.open(directories, meta.client(), accepted.lostKey(), secure);
             ClusterKey key = storeKeys.clusterKey();
-            RootKeys roots = EncryptionRoots.withOwn(config.encryption(), key, secure);
+            RootKeys roots = EncryptionRoots.of(config.encryption(), key, RootKeys.Origin.SINGLE_NODE, secure);
             this.root = storeKeys.findRoot(environment, meta.client(), secure);
             madeRoot = madeCredentials().filter(_ -> isNew);
 

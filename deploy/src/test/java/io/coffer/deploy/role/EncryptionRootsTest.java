@@ -53,14 +53,12 @@ class EncryptionRootsTest {
     }
 
     private List<String> names(EncryptionConfig config) throws Exception {
-        return EncryptionRoots.given(config, random).keys().stream()
-                .map(RootKey::name)
-                .toList();
+        return EncryptionRoots.given(config, random).stream().map(RootKey::name).toList();
     }
 
     @Test
     void nothingIsGivenByDefault() throws Exception {
-        assertThat(EncryptionRoots.given(new EncryptionConfig(), random)).isEqualTo(RootKeys.NONE);
+        assertThat(EncryptionRoots.given(new EncryptionConfig(), random)).isEmpty();
     }
 
     @Test
@@ -68,9 +66,6 @@ class EncryptionRootsTest {
         List<String> byFile = names(config("", file("root.key", key(1) + "\n"), List.of(), NO_VAULT));
         assertThat(byFile).hasSize(1).isEqualTo(names(config(key(1), "", List.of(), NO_VAULT)));
         assertThat(byFile.getFirst()).startsWith("key:").doesNotContain(key(1));
-        assertThat(EncryptionRoots.given(config(key(1), "", List.of(), NO_VAULT), random)
-                        .given())
-                .isTrue();
     }
 
     @Test
@@ -85,16 +80,17 @@ class EncryptionRootsTest {
     }
 
     @Test
-    void aStoreOfOneProcessHasItsOwnKeyBehindThoseItWasGiven() throws Exception {
+    void theBuiltInKeyComesAfterThoseOfTheOperator() throws Exception {
         ClusterKey own = ClusterKey.make(random);
-        RootKeys alone = EncryptionRoots.withOwn(new EncryptionConfig(), own, random);
+        RootKeys alone = EncryptionRoots.of(new EncryptionConfig(), own, RootKeys.Origin.CLUSTER, random);
         assertThat(alone.keys()).hasSize(1);
-        assertThat(alone.given()).isFalse();
-        RootKeys both = EncryptionRoots.withOwn(config(key(1), "", List.of(), NO_VAULT), own, random);
+        assertThat(alone.origin()).isEqualTo(RootKeys.Origin.CLUSTER);
+        RootKeys both =
+                EncryptionRoots.of(config(key(1), "", List.of(), NO_VAULT), own, RootKeys.Origin.CLUSTER, random);
         assertThat(both.keys()).hasSize(2);
         assertThat(both.keys().getLast().name())
                 .isEqualTo(alone.keys().getFirst().name());
-        assertThat(both.given()).isTrue();
+        assertThat(both.origin()).isEqualTo(RootKeys.Origin.OPERATOR);
     }
 
     @ParameterizedTest

@@ -134,7 +134,7 @@ final class FeatureLayer implements Measured {
                 parts.secrets(),
                 settings.encryption().rewrapRate()));
         // Without an encryption key nothing can be unwrapped, so other gateways do the rewraps.
-        if (store.keys.isOffered()) {
+        if (store.keys.hasRootKey()) {
             jobs.add(at -> rewraps.job(at.self()));
         }
 

@@ -67,7 +67,8 @@ public final class MemoryGateways implements AutoCloseable {
 
     private final SecureRandom random = new SecureRandom();
     private final SecretSealer sealer = new SecretSealer(ClusterKey.make(random).sealer(random));
-    private final RootKeys roots = new RootKeys(List.of(new LocalRootKey(ClusterKey.make(random), random)), false);
+    private final RootKeys roots =
+            new RootKeys(List.of(new LocalRootKey(ClusterKey.make(random), random)), RootKeys.Origin.SINGLE_NODE);
     private final AtomicLong millis =
             new AtomicLong(Instant.parse("2027-03-09T23:50:00Z").toEpochMilli());
     private final InstantSource clock = () -> Instant.ofEpochMilli(millis.get());

@@ -112,7 +112,7 @@ final class SplitStore implements AutoCloseable {
         chunks = new HookedChunks(data.chunkStore());
         buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 16);
         sealer = new SecretSealer(ClusterKey.make(random).sealer(random));
-        roots = new RootKeys(List.of(new LocalRootKey(ClusterKey.make(random), random)), false);
+        roots = new RootKeys(List.of(new LocalRootKey(ClusterKey.make(random), random)), RootKeys.Origin.SINGLE_NODE);
         meta.awaitLeaders(TIMEOUT);
         root = new ClusterBootstrap(meta.client(), WallClock.SYSTEM, random)
                 .run(cluster, new Node(node, "site/rack/node", ""), data.disks(), POLICY)

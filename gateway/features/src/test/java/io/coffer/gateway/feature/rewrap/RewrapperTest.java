@@ -66,7 +66,7 @@ class RewrapperTest {
     private final MetadataService metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(1));
     private final KeyStore keys = new KeyStore(
             metadata,
-            new RootKeys(List.of(new LocalRootKey(ClusterKey.make(secure), secure)), true),
+            new RootKeys(List.of(new LocalRootKey(ClusterKey.make(secure), secure)), RootKeys.Origin.OPERATOR),
             "us-east-1",
             clock,
             secure);

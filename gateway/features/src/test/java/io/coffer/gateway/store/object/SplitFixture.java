@@ -56,7 +56,7 @@ abstract class SplitFixture extends RewriteFixture {
     final SecureRandom secure = new SecureRandom();
     final KeyStore keyStore = new KeyStore(
             metadata,
-            new RootKeys(List.of(new LocalRootKey(ClusterKey.make(secure), secure)), false),
+            new RootKeys(List.of(new LocalRootKey(ClusterKey.make(secure), secure)), RootKeys.Origin.SINGLE_NODE),
             "us-east-1",
             InstantSource.system(),
             secure);

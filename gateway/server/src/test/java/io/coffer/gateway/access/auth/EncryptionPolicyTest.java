@@ -71,16 +71,13 @@ final class EncryptionPolicyTest {
 
     @Test
     void anUploadThatBeganOtherwiseIsRefusedWhateverItsLaterRequestsClaim() {
-        for (String upload : new String[] {begin(), begin(METHOD, "aws:kms")}) {
-            owner.ok("DELETE", "/vault?policy", "");
-            String completion = completion(owner.ok("PUT", upload + "&partNumber=1", "part"));
-            deny(ONLY_AES);
-            assertThat(owner.send("PUT", upload + "&partNumber=1", "part").status())
-                    .isEqualTo(403);
-            assertThat(owner.send("POST", upload, completion).status()).isEqualTo(403);
-            assertThat(owner.send("POST", upload, completion, METHOD, "AES256").status())
-                    .isEqualTo(403);
-        }
+        String upload = begin(METHOD, "aws:kms");
+        String completion = completion(owner.ok("PUT", upload + "&partNumber=1", "part"));
+        deny(ONLY_AES);
+        assertThat(owner.send("PUT", upload + "&partNumber=1", "part").status()).isEqualTo(403);
+        assertThat(owner.send("POST", upload, completion).status()).isEqualTo(403);
+        assertThat(owner.send("POST", upload, completion, METHOD, "AES256").status())
+                .isEqualTo(403);
     }
 
     @Test

@@ -177,7 +177,8 @@ final class ClusterActsTest extends ActsFixture {
     @Test
     void aMasterKeyGainsUsersFreely() throws Exception {
         SecureRandom secrets = new SecureRandom();
-        RootKeys roots = new RootKeys(List.of(new LocalRootKey(ClusterKey.make(secrets), secrets)), true);
+        RootKeys roots =
+                new RootKeys(List.of(new LocalRootKey(ClusterKey.make(secrets), secrets)), RootKeys.Origin.OPERATOR);
         String key = "POST kms/keys/"
                 + new KeyStore(metadata, roots, "eu-central-1", clock, secrets)
                         .create(ROOT, "", "")

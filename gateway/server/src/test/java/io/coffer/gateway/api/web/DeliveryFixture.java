@@ -71,7 +71,8 @@ abstract class DeliveryFixture {
     final List<RequestObserver.Answered> observed = new CopyOnWriteArrayList<>();
     private final SecureRandom random = new SecureRandom();
     private final SecretSealer sealer = new SecretSealer(ClusterKey.make(random).sealer(random));
-    private final RootKeys roots = new RootKeys(List.of(new LocalRootKey(ClusterKey.make(random), random)), false);
+    private final RootKeys roots =
+            new RootKeys(List.of(new LocalRootKey(ClusterKey.make(random), random)), RootKeys.Origin.SINGLE_NODE);
 
     /** S3 and the admin interface are used at the first gateway, and visitors come to the other one. */
     final Gateway first = gateway();

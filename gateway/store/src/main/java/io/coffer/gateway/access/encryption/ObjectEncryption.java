@@ -49,7 +49,7 @@ public final class ObjectEncryption {
     }
 
     /** The effective encryption of a bucket's new objects; empty if there is none. */
-    public Optional<BucketEncryption> of(Bucket bucket) {
+    public Optional<BucketEncryption> of(Bucket bucket) throws RequestException {
         BucketEncryption set = bucket.settings().encryption();
         if (set != null && set.method() != null || !keys.encryptsByDefault()) {
             return Optional.ofNullable(set);
@@ -64,8 +64,7 @@ public final class ObjectEncryption {
     /** Whether the client, the bucket's owner or the operator has asked for an object's encryption, so that its copies need one too. */
     public boolean isChosen(Bucket bucket, Encryption.Method method) {
         BucketEncryption set = bucket.settings().encryption();
-        boolean byClient = method != Encryption.Method.STORE_KEY || !keys.encryptsByDefault();
-        return byClient || (set != null && set.method() != null) || keys.hasGivenKey();
+        return method != Encryption.Method.STORE_KEY || (set != null && set.method() != null) || keys.hasGivenKey();
     }
 
     /** Chooses the encryption of a new object or upload. */
@@ -297,12 +296,12 @@ public final class ObjectEncryption {
                 encryption, new WrappingKey(DataSeal.Wrapper.CUSTOMER, key.bytes(), ""), key, keys, random);
     }
 
-    /** NotImplemented where the store has no keys of its own, because it has no encryption key. */
+    /** NotImplemented in a cluster without an encryption key of the operator, until its upgrade is finished. */
     public void requireOffered() throws RequestException {
         if (!keys.isOffered()) {
             throw new RequestException(
                             RequestError.NOT_IMPLEMENTED,
-                            "This server has no encryption key, without which it encrypts with no keys but the customer's.")
+                            "Until its upgrade is finished, this cluster encrypts only with keys that the client sends (SSE-C).")
                     .with("Header", EncryptionHeaders.METHOD);
         }
     }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.kms;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
@@ -38,6 +39,7 @@ public final class KeyStore {
 
     private static final int MAX_DESCRIPTION = 200;
 
+    private final MetadataService metadata;
     private final KeyDocument document;
     private final RootKeys roots;
     private final String region;
@@ -47,6 +49,7 @@ public final class KeyStore {
 
     /** @param region that keys' ARNs name */
     public KeyStore(MetadataService metadata, RootKeys roots, String region, InstantSource clock, SecureRandom random) {
+        this.metadata = metadata;
         this.document = new KeyDocument(metadata, clock);
         this.roots = roots;
         this.region = region;
@@ -54,24 +57,29 @@ public final class KeyStore {
         this.random = random;
     }
 
-    /** Whether there is an encryption key, without which there are no keys. */
-    public boolean isOffered() {
+    /** Whether this process has an encryption key, without which there are no keys. */
+    public boolean hasRootKey() {
         return !roots.keys().isEmpty();
+    }
+
+    /** Whether every gateway can read what this one encrypts. */
+    public boolean isOffered() throws RequestException {
+        return encryptsByDefault() || roots.origin() == RootKeys.Origin.SINGLE_NODE;
     }
 
     /** Whether the operator has given the encryption key. */
     public boolean hasGivenKey() {
-        return roots.given();
+        return roots.origin() == RootKeys.Origin.OPERATOR;
     }
 
-    /** Whether what nobody asked to be encrypted is. */
-    public boolean encryptsByDefault() {
-        return isOffered() && roots.given();
+    /** Whether every new object is encrypted. With the built-in key, that begins at cluster version 9. */
+    public boolean encryptsByDefault() throws RequestException {
+        return hasRootKey() && (hasGivenKey() || metadata.hasReached(KnownVersions.RELEASE_0_6));
     }
 
     /** Whether another encryption key than the current one wraps a version of this key. */
     public boolean needsRewrap(MasterKey key) {
-        return isOffered()
+        return hasRootKey()
                 && key.versions().stream()
                         .anyMatch(version ->
                                 !version.root().equals(roots.keys().getFirst().name()));
@@ -263,6 +271,7 @@ public final class KeyStore {
     /** Makes the counterpart of another cluster's key, with new key material. The function adds the given versions to its definition. */
     public void createLike(UUID id, Function<List<MasterKey.Version>, MasterKey> definition)
             throws RequestException, KeyStoreException {
+        requireOffered();
         MasterKey made = definition.apply(List.of(version(id, 1, clock.millis())));
         document.change(keys -> {
             if (BuiltInKey.isOne(made)
@@ -276,11 +285,20 @@ public final class KeyStore {
     }
 
     private MasterKey make(AccountId account, String alias, String description, KeyUsers users)
-            throws KeyStoreException {
+            throws RequestException, KeyStoreException {
+        requireOffered();
         UUID id = randomId();
         long now = clock.millis();
         return new MasterKey(
                 id, account, region, description, alias, true, now, List.of(version(id, 1, now)), 1, users);
+    }
+
+    private void requireOffered() throws RequestException, KeyStoreException {
+        if (hasRootKey() && !isOffered()) {
+            throw new KeyStoreException(
+                    Reason.NO_ROOT_KEY,
+                    "the cluster encrypts once its upgrade is finished: run coffer admin upgrade finish");
+        }
     }
 
     /** Version 4, as ids of keys are at Amazon. */
@@ -300,7 +318,7 @@ public final class KeyStore {
     }
 
     private MasterKey.Version wrapped(UUID id, int number, long created, byte[] key) throws KeyStoreException {
-        if (!isOffered()) {
+        if (!hasRootKey()) {
             throw new KeyStoreException(
                     Reason.NO_ROOT_KEY, "no encryption key is configured here, without which no key can be kept");
         }

@@ -3,16 +3,25 @@ package io.coffer.gateway.store.kms;
 import java.util.List;
 
 /**
- * The encryption keys of a cluster.
+ * The encryption keys of a store.
  *
- * @param keys the first one wraps; the others unwrap what they wrapped before it took their place. None: the store offers no encryption
- *     with its own keys.
- * @param given whether somebody gave them to keep data secret; one that a process made beside its data encrypts only what asks for it
+ * @param keys the first one wraps; the others unwrap what they wrapped before it took their place. Empty in a process that serves no objects.
+ * @param origin where the first one comes from
  */
-public record RootKeys(List<RootKey> keys, boolean given) {
-    public static final RootKeys NONE = new RootKeys(List.of(), false);
+public record RootKeys(List<RootKey> keys, Origin origin) {
+    public static final RootKeys NONE = new RootKeys(List.of(), Origin.CLUSTER);
 
     public RootKeys {
         keys = List.copyOf(keys);
+    }
+
+    /** The source of the key that wraps. Below cluster version 9, it decides which objects are encrypted. */
+    public enum Origin {
+        /** The operator's file, variable or Vault, which encrypts every object at any version. */
+        OPERATOR,
+        /** The built-in key of a single node, which release 0.5.0 uses on request. */
+        SINGLE_NODE,
+        /** The built-in key of a cluster, which the gateways of release 0.5.0 cannot use. */
+        CLUSTER
     }
 }

@@ -62,7 +62,11 @@ class KeyStoreTest {
         MetadataService metadata =
                 new MetadataService(documents, () -> Instant.ofEpochMilli(now), () -> random, Duration.ofSeconds(1));
         return new KeyStore(
-                metadata, new RootKeys(List.of(roots), true), region, () -> Instant.ofEpochMilli(now), secure);
+                metadata,
+                new RootKeys(List.of(roots), RootKeys.Origin.OPERATOR),
+                region,
+                () -> Instant.ofEpochMilli(now),
+                secure);
     }
 
     private static DataSeal.Wrapper name(MasterKey key) {

@@ -13,7 +13,7 @@ class RootKeyWatchTest {
     private @Nullable RootKeyOutlook outlook = RootKeyOutlook.SOUND;
 
     private final RootKeyWatch watch =
-            new RootKeyWatch(new RootKeys(List.of(new Told(), new Told()), true), () -> nanos);
+            new RootKeyWatch(new RootKeys(List.of(new Told(), new Told()), RootKeys.Origin.OPERATOR), () -> nanos);
 
     /** An encryption key that is as it is told. */
     private final class Told implements RootKey {

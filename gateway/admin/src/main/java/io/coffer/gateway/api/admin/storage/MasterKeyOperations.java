@@ -143,7 +143,7 @@ final class MasterKeyOperations {
             @Meaning("Whether the answering node has an encryption key.")
             boolean hasRootKey,
 
-            @Meaning("Whether an operator has set it. A single node otherwise keeps one beside its data.")
+            @Meaning("Whether an operator has set it. The store otherwise uses its built-in key.")
             boolean rootKeyConfigured,
 
             @Meaning("Whether another encryption key than the node's current one still wraps a key.")
@@ -156,7 +156,7 @@ final class MasterKeyOperations {
                 all.stream().map(key -> ListedMasterKey.of(key, known)).toList(),
                 null,
                 keys.isOffered(),
-                keys.encryptsByDefault(),
+                keys.hasGivenKey(),
                 all.stream().anyMatch(keys::needsRewrap));
     }
 

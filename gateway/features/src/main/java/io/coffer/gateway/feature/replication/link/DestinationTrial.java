@@ -95,7 +95,7 @@ public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestinati
     }
 
     /** A denial is among the other findings, and any other failure is left to the first transfer. */
-    private void tryEncryption(Trial trial, @Nullable ObjectVersion sample) {
+    private void tryEncryption(Trial trial, @Nullable ObjectVersion sample) throws RequestException {
         Encryption ofSample = sample == null ? null : sample.attributes().encryption();
         boolean isNeeded = Stream.concat(
                         site.encryption().of(bucket).map(BucketEncryption::method).stream(),

@@ -104,7 +104,9 @@ final class PairSite implements AutoCloseable, ObjectFlow {
         accounts = new AccountKeys(metadata, sealer, new SecureRandom());
         masterKeys = new KeyStore(
                 metadata,
-                new RootKeys(List.of(new LocalRootKey(ClusterKey.make(new SecureRandom()), new SecureRandom())), true),
+                new RootKeys(
+                        List.of(new LocalRootKey(ClusterKey.make(new SecureRandom()), new SecureRandom())),
+                        RootKeys.Origin.OPERATOR),
                 "us-east-1",
                 clock,
                 new SecureRandom());
