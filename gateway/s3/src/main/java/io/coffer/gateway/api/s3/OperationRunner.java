@@ -16,9 +16,6 @@ import java.io.IOException;
 
 /** Runs an authorised operation, and keeps its decision valid while versions change. Thread-safe. */
 record OperationRunner(AccessCheck access) {
-    /** A request that is overtaken by more new versions than this gets ServiceUnavailable. */
-    private static final int MAX_DECISIONS = 32;
-
     private static final String PUT_OBJECT = "s3:PutObject";
 
     /** A decision that depends on a version applies to no other. If a new version overtakes the operation, both are repeated. */
@@ -34,7 +31,7 @@ record OperationRunner(AccessCheck access) {
                 boolean again = e.error() == RequestError.SERVICE_UNAVAILABLE
                         && !request.permit().equals(Permit.ANY)
                         && (!body.touched() || request.notes().document() != null)
-                        && decisions < MAX_DECISIONS;
+                        && decisions < Permit.MAX_DECISIONS;
                 Permit now = again ? access.require(question) : request.permit();
                 if (now.equals(request.permit())) {
                     throw mayReveal(e, operation.spec(), question)

@@ -112,6 +112,23 @@ class WaysInTest extends SwiftFixture {
     }
 
     @Test
+    void aSourceWithAnAclThatIsReplacedJustBeforeTheCommitIsComposedInItsNewVersion() {
+        s3.ok("PUT", "/box/source", "former");
+        store.metadata.intercept(Interceptor.before(_ -> {
+                    store.metadata.intercept(Interceptor.NONE);
+                    s3.ok("PUT", "/box/source", "newer");
+                })
+                .when(call -> call.message() instanceof ObjectCommand.ComposeObject));
+
+        s3.ok(
+                "PUT",
+                "/box/whole?compose",
+                "<ComposeRequest><Component><Name>source</Name></Component></ComposeRequest>");
+
+        assertThat(s3.ok("GET", "/box/whole", "").text()).isEqualTo("newer");
+    }
+
+    @Test
     void sftpRenamesReplacesAndDeletesALargeObject() throws Exception {
         team.put("/box/parts/1", "abc");
         for (String key : List.of("one", "two")) {

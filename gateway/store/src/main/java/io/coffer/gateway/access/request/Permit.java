@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * another version that has replaced it meanwhile.
  */
 public sealed interface Permit {
+    /** A request that is overtaken by more new versions than this gets ServiceUnavailable. */
+    int MAX_DECISIONS = 32;
+
     /** The permit of a decision that depends on no version, and so applies to all. */
     Permit ANY = new Any();
 

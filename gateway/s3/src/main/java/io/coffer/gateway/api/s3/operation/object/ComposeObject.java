@@ -88,14 +88,50 @@ public final class ComposeObject implements Operation {
         ComposeRequest document = ComposeRequest.parse(Documents.readRequired(request));
         Bucket bucket = buckets.of(request);
         NewObject object = described.of(request, bucket, plain, condition);
+        Optional<CompleteReply> reply =
+                withSources(request, bucket, document, sources -> objects.compose(object, sources));
+        return reply.isPresent()
+                ? response(object, reply.get())
+                : S3Response.slow(() -> response(
+                        object,
+                        withSources(
+                                request,
+                                bucket,
+                                document,
+                                sources -> objects.transfers().compose(object, sources, seals))));
+    }
+
+    @FunctionalInterface
+    private interface Composition<R> {
+        R of(List<ComposeSource> sources) throws RequestException, IOException;
+    }
+
+    /** A permission that depends on a source's ACL or tags holds for one version, so it is decided again if that version is replaced meanwhile. */
+    private <R> R withSources(Request request, Bucket bucket, ComposeRequest document, Composition<R> composition)
+            throws RequestException, IOException {
+        List<ComposeSource> sources = sources(request, bucket, document);
+        for (int decisions = 1; decisions <= Permit.MAX_DECISIONS; decisions++) {
+            try {
+                return composition.of(sources);
+            } catch (RequestException e) {
+                List<ComposeSource> now =
+                        e.error() == RequestError.NO_SUCH_VERSION ? sources(request, bucket, document) : sources;
+                if (now.equals(sources)) {
+                    throw e;
+                }
+                sources = now;
+            }
+        }
+        throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+    }
+
+    private List<ComposeSource> sources(Request request, Bucket bucket, ComposeRequest document)
+            throws RequestException {
         List<ComposeSource> sources = new ArrayList<>(document.components().size());
         for (ComposeRequest.Component component : document.components()) {
             sources.add(source(request, bucket, component));
         }
-        Optional<CompleteReply> reply = objects.compose(object, sources);
-        return reply.isPresent()
-                ? response(object, reply.get())
-                : S3Response.slow(() -> response(object, objects.transfers().compose(object, sources, seals)));
+        return sources;
     }
 
     private S3Response response(NewObject object, CompleteReply reply) throws RequestException {
