@@ -11,7 +11,7 @@ from botocore.config import Config
 
 import calls
 from store import Key
-from walk import Elsewhere, Walk, etag, eventually, outcome, refused, same, step, with_root_key
+from walk import Elsewhere, Walk, etag, eventually, outcome, refused, same, step
 
 
 def policy(**statement):
@@ -139,7 +139,7 @@ class HyperStore(Walk):
     @step()
     def encryption(self):
         """The store encrypts an object on request."""
-        put = with_root_key(self.s3.put_object, Bucket=self.bucket, Key="sealed", Body=b"sealed", ServerSideEncryption="AES256")
+        put = self.s3.put_object(Bucket=self.bucket, Key="sealed", Body=b"sealed", ServerSideEncryption="AES256")
         same((put["ServerSideEncryption"], self.read(self.bucket, "sealed")), ("AES256", b"sealed"))
 
     @step()

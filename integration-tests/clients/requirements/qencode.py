@@ -9,7 +9,7 @@ from botocore.config import Config
 
 import calls
 from store import Key
-from walk import Elsewhere, Walk, etag, eventually, outcome, refused, same, step, with_root_key
+from walk import Elsewhere, Walk, etag, eventually, outcome, refused, same, step
 
 # Since 1.36 boto3 sends checksum headers unasked, and the guide says that they are refused.
 SENDS_CHECKSUMS = "request_checksum_calculation" in Config.OPTION_DEFAULTS
@@ -155,7 +155,7 @@ class Qencode(Walk):
     def encryption(self):
         """Default encryption is set, read and deleted."""
         bucket, default = {"Bucket": self.bucket}, {"ApplyServerSideEncryptionByDefault": {"SSEAlgorithm": "AES256"}}
-        with_root_key(self.s3.put_bucket_encryption, **bucket, ServerSideEncryptionConfiguration={"Rules": [default]})
+        self.s3.put_bucket_encryption(**bucket, ServerSideEncryptionConfiguration={"Rules": [default]})
         assert default.items() <= self.s3.get_bucket_encryption(**bucket)["ServerSideEncryptionConfiguration"]["Rules"][0].items()
         eventually(lambda: self.s3.put_object(**bucket, Key="secret", Body=b"s").get("ServerSideEncryption"), "AES256")
         same(outcome(self.s3.delete_bucket_encryption, **bucket), "204")

@@ -42,16 +42,6 @@ def refused(wanted, call, **arguments):
     assert found == wanted or found.split()[0] == wanted, f"{call.__name__} {arguments!r:.200}: expected {wanted}, got {found}"
 
 
-def with_root_key(call, **arguments):
-    """Makes a call that asks for encryption, which a cluster offers only if it was given an encryption key."""
-    try:
-        return call(**arguments)
-    except ClientError as error:
-        if "has no encryption key" in error.response["Error"]["Message"]:
-            raise Elsewhere("an encryption key") from error
-        raise
-
-
 def eventually(probe, wanted=True):
     """Waits for what takes a moment to reach every gateway."""
     end = time.monotonic() + PATIENCE_SECONDS

@@ -25,7 +25,6 @@ class BucketConfigurationReadIT {
 
     @ParameterizedTest
     @CsvSource({
-        "encryption, ServerSideEncryptionConfigurationNotFoundError",
         "replication, ReplicationConfigurationNotFoundError",
         "website, NoSuchWebsiteConfiguration",
         "metadataTable, MetadataConfigurationNotFound",

@@ -26,16 +26,14 @@ class DeleteBucketEncryptionIT {
                 .putBucketEncryption(put -> put.bucket(bucket)
                         .serverSideEncryptionConfiguration(
                                 configuration -> configuration.rules(rule -> rule.applyServerSideEncryptionByDefault(
-                                        byDefault -> byDefault.sseAlgorithm(ServerSideEncryption.AES256)))));
+                                        byDefault -> byDefault.sseAlgorithm(ServerSideEncryption.AWS_KMS)))));
         put("before");
         store.s3().deleteBucketEncryption(delete -> delete.bucket(bucket));
         put("after");
-        assertThat(encryption("before")).isEqualTo(ServerSideEncryption.AES256);
-        assertThat(encryption("after")).isNull();
-        assertRefused(
-                404,
-                "ServerSideEncryptionConfigurationNotFoundError",
-                store.request("GET", "/" + bucket + "?encryption").send());
+        assertThat(encryption("before")).isEqualTo(ServerSideEncryption.AWS_KMS);
+        assertThat(encryption("after")).isEqualTo(ServerSideEncryption.AES256);
+        assertThat(store.request("GET", "/" + bucket + "?encryption").send().text())
+                .contains("<SSEAlgorithm>AES256<");
     }
 
     @Test

@@ -31,12 +31,11 @@ class GetBucketEncryptionIT {
     }
 
     @Test
-    void aStoreWithoutARootKeyOfItsOwnEncryptsNothingUnasked() {
-        String bucket = store.newBucket();
-        assertRefused(
-                404,
-                "ServerSideEncryptionConfigurationNotFoundError",
-                store.request("GET", "/" + bucket + "?encryption").send());
+    void aNewBucketEncryptsWithTheKeyOfTheStore() {
+        assertThat(store.request("GET", "/" + store.newBucket() + "?encryption")
+                        .send()
+                        .text())
+                .contains("<SSEAlgorithm>AES256<");
     }
 
     /** Also what an encryption key is for: the disk alone tells nothing, and the store doesn't serve without it. */

@@ -43,7 +43,7 @@ class PutBucketEncryptionIT {
 
     @Test
     void objectsAreEncryptedAsTheBucketSays() {
-        assertThat(put("plain").serverSideEncryption()).isNull();
+        assertThat(put("default").serverSideEncryption()).isEqualTo(ServerSideEncryption.AES256);
         assertThat(set(rule(ALGORITHM.formatted("AES256"), "")).status()).isEqualTo(200);
         assertThat(put("aes").serverSideEncryption()).isEqualTo(ServerSideEncryption.AES256);
         assertThat(set(rule(ALGORITHM.formatted("aws:kms"), "<BucketKeyEnabled>true</BucketKeyEnabled>"))
@@ -53,7 +53,7 @@ class PutBucketEncryptionIT {
         assertThat(managed.serverSideEncryption()).isEqualTo(ServerSideEncryption.AWS_KMS);
         assertThat(managed.ssekmsKeyId()).startsWith("arn:aws:kms:us-east-1:");
         assertThat(managed.bucketKeyEnabled()).isTrue();
-        for (String key : new String[] {"plain", "aes", "kms"}) {
+        for (String key : new String[] {"default", "aes", "kms"}) {
             assertThat(store.s3()
                             .getObjectAsBytes(get -> get.bucket(bucket).key(key))
                             .asUtf8String())
@@ -88,7 +88,7 @@ class PutBucketEncryptionIT {
         String onlyBlocked =
                 "<Rule><BlockedEncryptionTypes><EncryptionType>%s</EncryptionType></BlockedEncryptionTypes></Rule>";
         assertThat(set(onlyBlocked.formatted("SSE-C")).status()).isEqualTo(200);
-        assertThat(put("k").serverSideEncryption()).as("nothing else is set").isNull();
+        assertThat(put("k").serverSideEncryption()).isEqualTo(ServerSideEncryption.AES256);
         for (String target : new String[] {"/k", "/k?uploads"}) {
             assertRefused(
                     403,
@@ -134,9 +134,9 @@ class PutBucketEncryptionIT {
         "<Other/>, 400, MalformedXML",
     })
     void badDocumentsChangeNothing(String rules, int status, String code) {
-        assertThat(set(rule(ALGORITHM.formatted("AES256"), "")).status()).isEqualTo(200);
+        assertThat(set(rule(ALGORITHM.formatted("aws:kms"), "")).status()).isEqualTo(200);
         assertRefused(status, code, set(rules));
-        assertThat(put("k").serverSideEncryption()).isEqualTo(ServerSideEncryption.AES256);
+        assertThat(put("k").serverSideEncryption()).isEqualTo(ServerSideEncryption.AWS_KMS);
     }
 
     @Test

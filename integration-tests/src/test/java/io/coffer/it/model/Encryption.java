@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The encryption that a client asks for. */
 enum Encryption {
-    /** None, unless the store has an encryption key. */
+    /** No header, which gives the key of the store. */
     DEFAULT,
     STORE_KEY,
     NAMED_KEY,
@@ -59,8 +59,7 @@ enum Encryption {
         String shown = answer.header("x-amz-server-side-encryption");
         boolean hasCustomerKey = answer.header("x-amz-server-side-encryption-customer-algorithm") != null;
         return switch (this) {
-            case DEFAULT -> !hasCustomerKey && !"aws:kms".equals(shown);
-            case STORE_KEY -> "AES256".equals(shown);
+            case DEFAULT, STORE_KEY -> "AES256".equals(shown);
             case NAMED_KEY -> "aws:kms".equals(shown);
             case CUSTOMER_KEY -> hasCustomerKey;
         };

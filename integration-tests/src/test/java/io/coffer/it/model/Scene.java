@@ -69,8 +69,7 @@ final class Scene implements AutoCloseable {
                 "COFFER_LOCKS_TIERS",
                 LockSettings.entry(
                         other.root.endpoint().toString(), StoreProcess.ACCESS_KEY, Operator.LOCKED_TIER_BUCKET));
-        // A cluster has no key store without an encryption key.
-        if (random.nextBoolean() || deployment == Deployment.CLUSTER) {
+        if (random.nextBoolean()) {
             environment.put(
                     "COFFER_ENCRYPTION_ROOT_KEY",
                     Base64.getEncoder().encodeToString(Content.of(random, 32).bytes()));

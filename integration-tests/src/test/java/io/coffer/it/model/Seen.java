@@ -129,16 +129,9 @@ record Seen(Stored listed, @Nullable RawResponse head, long fingerprint, String 
                                 && version.lock().equals(Lock.shownBy(head))));
     }
 
-    /** Gives a version its id, and the encryption that a site with an encryption key has chosen for it, which its replica keeps. */
+    /** Gives a version its id. */
     Version complete(Version version) {
-        boolean hasStoreKey = head != null && Encryption.STORE_KEY.isShownBy(head);
-        return new Version(
-                version.serial(),
-                listed.id(),
-                version.content(),
-                hasStoreKey ? Encryption.STORE_KEY : version.encryption(),
-                version.tag(),
-                version.lock());
+        return version.withId(listed.id());
     }
 
     static boolean match(List<Seen> seen, List<Version> versions) {

@@ -153,7 +153,7 @@ class ComposeObjectIT {
         "a, If-None-Match, *, 412, PreconditionFailed",
         "a, If-Match, x, 412, PreconditionFailed",
         "a, x-amz-server-side-encryption, nonsense, 400, InvalidArgument",
-        "a, x-amz-server-side-encryption, AES256, 400, InvalidRequest",
+        "a, x-amz-server-side-encryption, aws:kms, 400, InvalidRequest",
     })
     void whatCantBeIsRefusedAndChangesNothing(String source, String header, String value, int status, String code) {
         put("a", "1");

@@ -249,9 +249,9 @@ class EncryptionIT {
     void aCopyIsEncryptedAsItAsks() throws Exception {
         byte[] body = bytes(300_000);
         String id = store.newKey("");
-        store.s3().putObject(object -> object.bucket(bucket).key("plain"), RequestBody.fromBytes(body));
+        store.s3().putObject(object -> object.bucket(bucket).key("first"), RequestBody.fromBytes(body));
         String[][] copies = {
-            {"plain", "aes", "AES256", ""},
+            {"first", "aes", "AES256", ""},
             {"aes", "aes2", "AES256", ""},
             {"aes", "kms", "aws:kms", ""},
             {"kms", "own", "aws:kms", id},
@@ -272,7 +272,7 @@ class EncryptionIT {
             assertThat(response.status()).as(response.toString()).isEqualTo(200);
             RawResponse get = store.request("GET", "/" + bucket + "/" + copy[1]).send();
             assertThat(get.body()).isEqualTo(body);
-            assertThat(get.header(METHOD)).isEqualTo(copy[2].isEmpty() ? null : copy[2]);
+            assertThat(get.header(METHOD)).isEqualTo(copy[2].isEmpty() ? "AES256" : copy[2]);
             if (!copy[2].equals("aws:kms")) {
                 assertThat(get.header("etag")).as(String.join(" ", copy)).isEqualTo(md5(body));
             }
@@ -284,8 +284,9 @@ class EncryptionIT {
         String[][] methods = {
             {"AES256", "AES256", "200"},
             {"aws:kms", "aws:kms", "200"},
-            {"AES256", "", "400"},
-            {"", "AES256", "400"},
+            {"AES256", "", "200"},
+            {"", "AES256", "200"},
+            {"aws:kms", "AES256", "400"},
             {"AES256", "aws:kms", "400"}
         };
         for (String[] method : methods) {
@@ -302,7 +303,7 @@ class EncryptionIT {
             assertThat(appended.status()).as(String.join(" ", method)).isEqualTo(Integer.parseInt(method[2]));
             RawResponse get = store.request("GET", "/" + bucket + "/k").send();
             assertThat(get.text()).isEqualTo(appended.status() == 200 ? "first, second" : "first, ");
-            assertThat(get.header(METHOD)).isEqualTo(method[0].isEmpty() ? null : method[0]);
+            assertThat(get.header(METHOD)).isEqualTo(method[0].isEmpty() ? "AES256" : method[0]);
         }
     }
 
@@ -318,8 +319,8 @@ class EncryptionIT {
         // the source's, the composed one's, status
         "AES256, AES256, 200",
         "aws:kms, aws:kms, 200",
-        "AES256, '', 400",
-        "'', AES256, 400",
+        "aws:kms, '', 400",
+        "'', AES256, 200",
         "AES256, aws:kms, 400",
     })
     void whatIsComposedIsEncryptedAsItsSources(String source, String composed, int status) {
