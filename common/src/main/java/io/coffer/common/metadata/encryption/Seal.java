@@ -18,6 +18,8 @@ public record Seal(ByteBuffer bytes) {
     public static final Seal NONE = new Seal(ByteBuffer.allocate(0));
 
     private static final byte VERSION = 1;
+    private static final byte DERIVED = 2;
+    private static final int DERIVED_BYTES = 1 + 2 * Long.BYTES;
     private static final int KEY = 2;
     private static final int WRAPPER_END = KEY + 2 * Long.BYTES + Integer.BYTES;
 
@@ -25,11 +27,29 @@ public record Seal(ByteBuffer bytes) {
         bytes = bytes.asReadOnlyBuffer();
     }
 
+    /**
+     * The seal of the encrypted copy of stored plaintext. It holds no wrapped key, so a restore can make it again.
+     *
+     * @param origin the origin of the plaintext, which the copy keeps
+     * @param length the stored length of the plaintext, without the tags that the copy adds
+     */
+    public static Seal derived(long origin, long length) {
+        return new Seal(ByteBuffer.allocate(DERIVED_BYTES)
+                .put(DERIVED)
+                .putLong(origin)
+                .putLong(length)
+                .flip());
+    }
+
+    public boolean isDerived() {
+        return bytes.remaining() == DERIVED_BYTES && bytes.get(bytes.position()) == DERIVED;
+    }
+
     public boolean isNone() {
         return !bytes.hasRemaining();
     }
 
-    /** Which key of the key store has wrapped it; null for none, or a customer's key. */
+    /** Which key of the key store has wrapped it; null for none, a derived seal, or a customer's key. */
     public @Nullable Wrapper wrapper() {
         int at = bytes.position();
         if (bytes.remaining() < WRAPPER_END || bytes.get(at) != VERSION || bytes.get(at + 1) != 0) {

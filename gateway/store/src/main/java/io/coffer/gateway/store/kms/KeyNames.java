@@ -61,7 +61,7 @@ final class KeyNames {
         return keys.stream()
                 .filter(key -> key.id().toString().equals(id)
                         || key.alias().equals(plain) && !key.alias().isEmpty())
-                .filter(key -> key.arnPrefix().startsWith(prefix) && !BuiltInKey.STORE.is(key))
+                .filter(key -> key.arnPrefix().startsWith(prefix) && !BuiltInKey.isInternal(key))
                 .findFirst();
     }
 

@@ -9,6 +9,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStoreException.Reason;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.payload.DataKey;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.WrappingKey;
@@ -144,13 +145,37 @@ public final class KeyStore {
             return known.get();
         }
         try {
-            MasterKey made = make(NOBODY, which.alias(), which.description(), which.users());
+            MasterKey made = which == BuiltInKey.CONVERTED
+                    ? makeConverted()
+                    : make(NOBODY, which.alias(), which.description(), which.users());
             return builtIn(document.change(keys -> builtIn(keys, which).isPresent() ? keys : with(keys, made)), which)
                     .orElseThrow();
         } catch (KeyStoreException e) {
             LOG.error("cannot create the key {}: {}", which.alias(), e.getMessage());
             throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
         }
+    }
+
+    /** Every gateway makes the same key, also after the restore of a backup that lacks it. */
+    private MasterKey makeConverted() throws KeyStoreException {
+        if (!hasRootKey() || !(roots.keys().getLast() instanceof LocalRootKey clusterKey)) {
+            throw new KeyStoreException(Reason.NO_ROOT_KEY, "this process does not have the cluster key");
+        }
+        BuiltInKey which = BuiltInKey.CONVERTED;
+        UUID id = DataSeal.Wrapper.DERIVING.id();
+        long now = clock.millis();
+        List<MasterKey.Version> versions = List.of(wrapped(id, 1, now, clusterKey.convertedKey()));
+        return new MasterKey(
+                id, NOBODY, region, which.description(), which.alias(), true, now, versions, 1, which.users());
+    }
+
+    /**
+     * Returns the encryptor for the copy of stored plaintext: one run of {@code length} bytes, whose seal is
+     * {@code Seal.derived(origin, length)}. It must be given exactly the stored bytes with this origin and length,
+     * because each call has the same key and nonces.
+     */
+    public BodySealer derivedSealer(long origin, long length) throws RequestException {
+        return wrapping(DataSeal.Wrapper.DERIVING, "").derivedSealer(origin, length, random);
     }
 
     private static Optional<MasterKey> builtIn(List<MasterKey> keys, BuiltInKey which) {
@@ -188,6 +213,9 @@ public final class KeyStore {
 
     /** The key that has wrapped a data key. Fails with KMS.NotFoundException or KMS.DisabledException. */
     public WrappingKey wrapping(DataSeal.Wrapper name, String context) throws RequestException {
+        if (name.equals(DataSeal.Wrapper.DERIVING)) {
+            return wrapping(builtIn(BuiltInKey.CONVERTED), "");
+        }
         MasterKey key = byId(document.recall(), name).orElse(null);
         if (key == null) {
             key = byId(document.find(), name)
@@ -340,6 +368,10 @@ public final class KeyStore {
     public MasterKey rotate(UUID id) throws RequestException, KeyStoreException {
         long now = clock.millis();
         return replace(id, key -> {
+            if (BuiltInKey.CONVERTED.is(key)) {
+                throw new KeyStoreException(
+                        Reason.BUILT_IN, "the key of converted data can't be rotated, because restores depend on it");
+            }
             List<MasterKey.Version> versions = new ArrayList<>(key.versions());
             versions.add(version(id, key.newest().number() + 1, now));
             return key.withVersions(versions);
@@ -362,8 +394,11 @@ public final class KeyStore {
     /** @param mayWithdraw without it, the key stays as it is if it has gained other users meanwhile */
     public MasterKey setUsers(UUID id, KeyUsers users, boolean mayWithdraw) throws RequestException, KeyStoreException {
         return replace(id, key -> {
-            if (BuiltInKey.STORE.is(key)) {
-                throw new KeyStoreException(Reason.BUILT_IN, "the key of SSE-S3 serves whoever may use the bucket");
+            if (BuiltInKey.isInternal(key)) {
+                throw new KeyStoreException(
+                        Reason.BUILT_IN,
+                        (BuiltInKey.STORE.is(key) ? "the key of SSE-S3" : "the key of converted data")
+                                + " serves whoever may use the bucket");
             }
             return mayWithdraw || users.includes(key.users()) ? key.withUsers(users) : key;
         });

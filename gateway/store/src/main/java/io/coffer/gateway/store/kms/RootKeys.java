@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The encryption keys of a store.
  *
- * @param keys the first one wraps; the others unwrap what they wrapped before it took their place. Empty in a process that serves no objects.
+ * @param keys the first one wraps; the others unwrap what they wrapped before it took their place. The last one is the cluster key. Empty in a process that serves no objects.
  * @param origin where the first one comes from
  */
 public record RootKeys(List<RootKey> keys, Origin origin) {

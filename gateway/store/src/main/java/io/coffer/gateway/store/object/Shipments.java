@@ -325,11 +325,16 @@ final class Shipments {
                 .toList()));
     }
 
-    /** All seals of an object are of one key, and those that a group refuses are of the key store. */
+    /** All wrapped keys of an object are of one key, and those that a group refuses are of the key store. */
     private static List<Seal> renewed(List<Seal> seals, Recipient to) throws RequestException {
         SealRenewer renewer = to.seals()
                 .of(
-                        Objects.requireNonNull(seals.getFirst().wrapper()).key(),
+                        seals.stream()
+                                .map(Seal::wrapper)
+                                .filter(Objects::nonNull)
+                                .findFirst()
+                                .orElseThrow()
+                                .key(),
                         Objects.requireNonNull(to.encryption()).context());
         List<Seal> renewed = new ArrayList<>();
         try {

@@ -67,6 +67,9 @@ public final class BodySealer {
 
     /** Begins the body's next run, of {@code length} bytes, at least 1. */
     public Run run(long length) {
+        if (runs > 0 && wrapper.equals(DataSeal.Wrapper.DERIVING)) {
+            throw new IllegalStateException("a derived data key encrypts one run");
+        }
         return new Run(new DataSeal(wrapper, wrapped, runs++), length);
     }
 

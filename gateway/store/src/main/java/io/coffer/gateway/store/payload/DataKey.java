@@ -37,6 +37,10 @@ public final class DataKey {
         return new DataKey(bytes);
     }
 
+    static DataKey derive(byte[] masterKey, byte[] derivedSeal) {
+        return new DataKey(Hmacs.sign(Hmacs.SHA_256, masterKey, derivedSeal));
+    }
+
     SecretKey secret() {
         return key;
     }

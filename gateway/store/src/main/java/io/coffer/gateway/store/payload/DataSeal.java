@@ -15,7 +15,10 @@ public final class DataSeal {
     private static final int BYTES = 1 + 1 + 16 + 4 + DataKey.WRAPPED_BYTES + 4;
 
     private final Wrapper wrapper;
+
+    /** The wrapped data key. A derived seal has its own bytes here, from which the data key is derived. */
     private final byte[] wrapped;
+
     private final int run;
 
     /**
@@ -26,6 +29,9 @@ public final class DataSeal {
      */
     public record Wrapper(UUID id, int version) {
         public static final Wrapper CUSTOMER = new Wrapper(new UUID(0, 0), 0);
+
+        /** The key from which the data keys of {@link Seal#derived} seals are derived. */
+        public static final Wrapper DERIVING = new Wrapper(new UUID(0x4000, 0x8000_0000_0000_0001L), 1);
 
         public boolean isCustomer() {
             return equals(CUSTOMER);
@@ -41,6 +47,9 @@ public final class DataSeal {
     /** @throws GeneralSecurityException for a seal that this version doesn't know */
     public static DataSeal of(Seal seal) throws GeneralSecurityException {
         ByteBuffer in = seal.bytes().duplicate();
+        if (seal.isDerived()) {
+            return new DataSeal(Wrapper.DERIVING, bytesOf(seal), 0);
+        }
         if (in.remaining() != BYTES || in.get() != VERSION) {
             throw new GeneralSecurityException("not a seal of a known version");
         }
@@ -54,7 +63,20 @@ public final class DataSeal {
         return new DataSeal(wrapper, wrapped, in.getInt());
     }
 
+    static byte[] bytesOf(Seal seal) {
+        byte[] bytes = new byte[seal.bytes().remaining()];
+        seal.bytes().duplicate().get(bytes);
+        return bytes;
+    }
+
+    private boolean isDerived() {
+        return wrapper.equals(Wrapper.DERIVING);
+    }
+
     Seal toSeal() {
+        if (isDerived()) {
+            return new Seal(ByteBuffer.wrap(wrapped));
+        }
         ByteBuffer out = ByteBuffer.allocate(BYTES)
                 .put(VERSION)
                 .put((byte) (wrapper.isCustomer() ? 1 : 0))
@@ -81,6 +103,6 @@ public final class DataSeal {
 
     /** @throws GeneralSecurityException if another key has wrapped it, or in another context */
     public DataKey open(WrappingKey key) throws GeneralSecurityException {
-        return DataKey.unwrap(key.bytes(), key.context(), wrapped);
+        return isDerived() ? DataKey.derive(key.bytes(), wrapped) : DataKey.unwrap(key.bytes(), key.context(), wrapped);
     }
 }

@@ -27,8 +27,15 @@ public final class SealRenewer {
         this.random = random;
     }
 
-    /** @throws GeneralSecurityException if the seal can't be opened */
+    /**
+     * A derived seal has no wrapped key, and stays as it is.
+     *
+     * @throws GeneralSecurityException if the seal can't be opened
+     */
     public Seal renew(Seal before) throws RequestException, GeneralSecurityException {
+        if (before.isDerived()) {
+            return before;
+        }
         DataSeal seal = DataSeal.of(before);
         if (last == null || !last.hasKeyOf(seal)) {
             lastWrapped = newest.wrap(keys.open(seal), random);

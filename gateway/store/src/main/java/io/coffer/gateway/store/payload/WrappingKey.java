@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.payload;
 
+import io.coffer.common.metadata.encryption.Seal;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -32,6 +33,15 @@ public final class WrappingKey {
     public BodySealer sealer(SecureRandom random, BodySealer.@Nullable Newest newest) {
         DataKey key = DataKey.make(random);
         return new BodySealer(key, name, key.wrap(bytes, context, random), random, newest);
+    }
+
+    /** Returns an encryptor for the single run with this derived seal. Only {@link DataSeal.Wrapper#DERIVING} has one. */
+    public BodySealer derivedSealer(long origin, long length, SecureRandom random) {
+        if (!name.equals(DataSeal.Wrapper.DERIVING)) {
+            throw new IllegalStateException("no data keys are derived from " + name);
+        }
+        byte[] seal = DataSeal.bytesOf(Seal.derived(origin, length));
+        return new BodySealer(DataKey.derive(bytes, seal), name, seal, random, null);
     }
 
     /**

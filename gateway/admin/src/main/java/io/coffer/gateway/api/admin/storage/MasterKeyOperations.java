@@ -179,7 +179,7 @@ final class MasterKeyOperations {
         UUID id = id(request);
         KeyUsers users = users(request, request.optional("users"));
         for (MasterKey key : keys.keys()) {
-            if (key.id().equals(id) && !BuiltInKey.STORE.is(key) && !users.includes(key.users())) {
+            if (key.id().equals(id) && !BuiltInKey.isInternal(key) && !users.includes(key.users())) {
                 protect(request, key);
             }
         }
