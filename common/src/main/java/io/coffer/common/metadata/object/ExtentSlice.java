@@ -8,6 +8,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
@@ -77,19 +78,28 @@ public record ExtentSlice(
                 extent, volume, owner, extentLength, 0, plainBytes, seal, standsInFor, plainBytes, packing);
     }
 
-    /** The same bytes in another place, which {@code successor} covers as {@link #stored} does. */
+    /**
+     * The same bytes in another place, which {@code successor} covers as {@link #stored} does. Plaintext gets its derived seal if the successor
+     * has the length of its encrypted copy.
+     */
     public ExtentSlice movedTo(ExtentSlice successor) {
+        boolean encrypts = seal.isNone() && successor.extentLength == encryptedLength();
         return new ExtentSlice(
                 successor.extent,
                 successor.volume,
                 owner,
-                extentLength,
+                encrypts ? successor.extentLength : extentLength,
                 offset,
                 length,
-                seal,
+                encrypts ? Seal.derived(origin(), extentLength) : seal,
                 null,
                 plainLength,
                 successor.packing);
+    }
+
+    /** The stored length of these bytes once they are encrypted, if they are not yet. */
+    public long encryptedLength() {
+        return seal.isNone() ? SealedLayout.sealedLength(extentLength) : extentLength;
     }
 
     /** All bytes of the extent as they are stored, without regard to encryption and compression. It is equal for all slices of an extent. */

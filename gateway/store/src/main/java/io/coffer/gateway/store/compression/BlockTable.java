@@ -3,7 +3,7 @@ package io.coffer.gateway.store.compression;
 import static io.coffer.gateway.store.compression.BlockCodec.BLOCK_BYTES;
 
 import io.coffer.common.io.BufferPool;
-import io.coffer.gateway.store.payload.SealedLayout;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.coffer.gateway.store.extent;
 
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.erasure.Striping;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
-import io.coffer.gateway.store.payload.SealedLayout;
 import io.coffer.gateway.store.placement.ReadOrder;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -2,11 +2,11 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.compression.BlockTable;
 import io.coffer.gateway.store.extent.ExtentRange;
-import io.coffer.gateway.store.payload.SealedLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.io.BufferPool;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.store.extent.ExtentRange;
-import io.coffer.gateway.store.payload.SealedLayout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.RunOpener;
-import io.coffer.gateway.store.payload.SealedLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;

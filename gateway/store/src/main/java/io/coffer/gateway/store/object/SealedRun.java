@@ -2,10 +2,10 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.store.payload.DataSeal;
-import io.coffer.gateway.store.payload.SealedLayout;
 import java.security.GeneralSecurityException;
 
 /**

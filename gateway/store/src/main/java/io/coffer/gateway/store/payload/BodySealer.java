@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.payload;
 
 import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.gateway.core.error.RequestException;

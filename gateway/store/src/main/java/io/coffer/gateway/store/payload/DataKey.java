@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.payload;
 
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.seal.Hmacs;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

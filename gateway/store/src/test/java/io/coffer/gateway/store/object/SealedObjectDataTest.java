@@ -3,6 +3,7 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectReply;
@@ -10,7 +11,6 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.payload.ObjectBody;
-import io.coffer.gateway.store.payload.SealedLayout;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -3,6 +3,7 @@ package io.coffer.gateway.store.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;

@@ -1,4 +1,4 @@
-package io.coffer.gateway.store.payload;
+package io.coffer.common.metadata.encryption;
 
 /**
  * Computes the lengths of encrypted runs. The ciphertext is as long as the plaintext and is followed by one tag for each block, so
@@ -23,7 +23,7 @@ public final class SealedLayout {
         return Math.max(0, sealed - TAG_BYTES * Math.ceilDiv(sealed, BLOCK_BYTES + TAG_BYTES));
     }
 
-    static long tagBytes(long length) {
+    public static long tagBytes(long length) {
         return TAG_BYTES * Math.ceilDiv(length, BLOCK_BYTES);
     }
 }
