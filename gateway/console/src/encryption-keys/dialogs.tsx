@@ -13,6 +13,7 @@ export const nameOf = ({ alias, keyId }: Key) => alias || keyId;
 
 export function actionsOf({ alias, enabled, versions, dataVersions }: Key, hasRootKey: boolean): Action[] {
   if (!enabled) return ["enable"];
+  if (alias === "alias/coffer/converted") return [];
   const actions = [
     hasRootKey && "rotate",
     hasRootKey && !dataVersions.startsWith(`${versions}.`) && "rewrap",

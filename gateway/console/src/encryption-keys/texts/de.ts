@@ -50,6 +50,7 @@ export const de: typeof en = {
   },
   builtIn: {
     "alias/coffer/sse-s3": "Eingebaut, für die Standardverschlüsselung",
+    "alias/coffer/converted": "Eingebaut, für Objekte, die frühere Versionen unverschlüsselt gespeichert haben",
     "alias/aws/s3": "Eingebaut, für SSE-KMS ohne genannten Schlüssel",
   } as Record<string, string>,
 };

@@ -47,6 +47,7 @@ export const en = {
   },
   builtIn: {
     "alias/coffer/sse-s3": "Built in, for standard encryption",
+    "alias/coffer/converted": "Built in, for objects that earlier releases stored unencrypted",
     "alias/aws/s3": "Built in, for SSE-KMS without a named key",
   } as Record<string, string>,
 };

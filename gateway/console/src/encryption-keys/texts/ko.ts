@@ -49,6 +49,7 @@ export const ko: typeof en = {
   },
   builtIn: {
     "alias/coffer/sse-s3": "기본 제공, 표준 암호화용",
+    "alias/coffer/converted": "기본 제공, 이전 릴리스가 암호화하지 않고 저장한 객체용",
     "alias/aws/s3": "기본 제공, 키를 지정하지 않은 SSE-KMS용",
   } as Record<string, string>,
 };

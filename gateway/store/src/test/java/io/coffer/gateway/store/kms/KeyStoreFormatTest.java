@@ -11,7 +11,10 @@ import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.metadata.encryption.RewrapCodec;
 import io.coffer.common.metadata.encryption.SealTable;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.gateway.store.payload.DataSeal;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +63,14 @@ class KeyStoreFormatTest {
         assertThat(hex(KeyStoreCodec.encode(keys))).isEqualTo(GOLDEN_NEEDED);
         assertThat(KeyStoreCodec.decodeKeys(KeyStoreCodec.encode(keys))).isEqualTo(keys);
         assertThat(keys.getFirst().withNeededFrom(2)).isEqualTo(keys.getFirst());
+    }
+
+    @Test
+    void theKeyOfConvertedDataHasItsBytes() {
+        LocalRootKey clusterKey = new LocalRootKey(ClusterKey.of(new byte[ClusterKey.BYTES]), new SecureRandom());
+        assertThat(HexFormat.of().formatHex(clusterKey.convertedKey()))
+                .isEqualTo("73453cba44b8d4269410a591b1c00a9f2f1c207e6070532d867653b4e77ebe51");
+        assertThat(DataSeal.Wrapper.DERIVING.id()).hasToString("00000000-0000-4000-8000-000000000001");
     }
 
     private static final String GOLDEN_USERS = "0a190a1209010000000000000011020000000000000010021a0101"

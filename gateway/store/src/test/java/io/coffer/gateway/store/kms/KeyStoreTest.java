@@ -5,23 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.encryption.KeyStoreCodec;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.memory.MetadataCall;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -215,6 +220,36 @@ class KeyStoreTest {
                 .containsOnly(second.name());
         assertThat(store(second).wrapping(name(key), "")).isNotNull();
         assertRefused(RequestError.SERVICE_UNAVAILABLE, () -> store(first).wrapping(name(key), ""));
+    }
+
+    private static ByteBuffer converted(KeyStore store, long origin) throws RequestException {
+        BodySealer.Run run = store.derivedSealer(origin, 16).run(16);
+        assertThat(run.seal()).isEqualTo(Seal.derived(origin, 16));
+        return Objects.requireNonNull(run.next(ByteBuffer.allocate(16)));
+    }
+
+    @Test
+    void theKeyOfConvertedDataReturnsAfterARestoreAndOutlivesTheClusterKey() throws Exception {
+        ByteBuffer before = converted(store, 7);
+        assertThat(converted(store, 8)).isNotEqualTo(before);
+
+        documents.given().document(ValueNames.KEY_STORE, KeyStoreCodec.encode(List.of()));
+        KeyStore restored = store(second, first);
+        assertThat(restored.keys()).isEmpty();
+        assertThat(converted(restored, 7)).isEqualTo(before);
+
+        assertThat(converted(store(second), 7)).isEqualTo(before);
+    }
+
+    @Test
+    void theKeyOfConvertedDataCannotBeChangedOrNamed() throws Exception {
+        MasterKey key = store.builtIn(BuiltInKey.CONVERTED);
+        assertRefused(KeyStoreException.Reason.BUILT_IN, () -> store.rotate(key.id()));
+        assertRefused(KeyStoreException.Reason.BUILT_IN, () -> store.setEnabled(key.id(), false));
+        assertRefused(KeyStoreException.Reason.BUILT_IN, () -> store.setUsers(key.id(), KeyUsers.OWNER));
+        for (String name : KeyNames.all(key)) {
+            assertRefused(RequestError.KMS_NOT_FOUND, () -> store.named(name));
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealedLayout;
@@ -67,6 +68,30 @@ class EncryptedDataFormatTest {
         new RunOpener(seal.open(key(seal.wrapper(), "{\"a\":\"b\"}")), seal, PLAIN.length)
                 .open(sealed, 0, tags, sealed);
         assertThat(sealed).isEqualTo(ByteBuffer.wrap(PLAIN));
+    }
+
+    @Test
+    void aDerivedSealAndItsRunHaveTheirBytes() throws Exception {
+        WrappingKey key = key(DataSeal.Wrapper.DERIVING, "");
+        BodySealer sealer = key.derivedSealer(0x0102030405060708L, PLAIN.length, new Counting());
+        BodySealer.Run run = sealer.run(PLAIN.length);
+        ByteBuffer block = Objects.requireNonNull(run.next(ByteBuffer.wrap(PLAIN)));
+        ByteBuffer sealed = ByteBuffer.allocate(PLAIN.length + SealedLayout.TAG_BYTES)
+                .put(block)
+                .put(run.tags());
+        assertThat(hex(run.seal())).isEqualTo("020102030405060708000000000000000e");
+        assertThat(HEX.formatHex(sealed.array()))
+                .isEqualTo("368a8d5e5ab00c96e0edb7f9358133a191eeda8db7a851f87cdf8cc95662");
+        assertThatThrownBy(() -> sealer.run(PLAIN.length)).isInstanceOf(IllegalStateException.class);
+
+        DataKeys keys = new DataKeys(name -> key(name, ""));
+        DataSeal seal = DataSeal.of(run.seal());
+        ByteBuffer data = sealed.slice(0, PLAIN.length);
+        new RunOpener(keys.open(seal), seal, PLAIN.length)
+                .open(data, 0, sealed.slice(PLAIN.length, SealedLayout.TAG_BYTES), data);
+        assertThat(data).isEqualTo(ByteBuffer.wrap(PLAIN));
+        SealRenewer renewer = new SealRenewer(keys, key(new DataSeal.Wrapper(new UUID(1, 2), 3), ""), new Counting());
+        assertThat(renewer.renew(run.seal())).isEqualTo(run.seal());
     }
 
     @Test
