@@ -208,12 +208,17 @@ public final class RestoreSource implements Closeable {
      * @param founder the only metaserver of a restored cluster; empty for a store of one process
      */
     public Map<GroupId, LogPosition> renew(RestoredMetadata states, Optional<Node> founder) throws IOException {
+        int version = states.version();
         Map<GroupId, LogPosition> positions = states.renew(
                 summary().cluster(),
                 new BackupNotes(UUID.randomUUID(), summary().time().toEpochMilli()),
                 clusterKey().sealer(new SecureRandom()),
                 founder,
                 WallClock.SYSTEM.millis());
+        if (states.version() > version) {
+            tell("Objects were encrypted after this backup, so the restored store has cluster version "
+                    + states.version() + " and cannot be rolled back to an earlier release.");
+        }
         tellLost(states);
         DiskSurvey.Unknown unknown = states.survey().unknown();
         if (unknown.chunks() > 0) {

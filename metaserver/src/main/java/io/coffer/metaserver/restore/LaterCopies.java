@@ -30,11 +30,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds on the disks the copies that conversions and packing have made of a backup's extents. A converted extent is known by the low word of its id
- * and its length, and a packed one by the index of its pack. One thread at a time changes it.
+ * Finds on the disks the copies that conversions, packing and encryption have made of a backup's extents. A converted extent is known by the low word
+ * of its id and its length, and a packed one by the index of its pack. One thread at a time changes it.
  */
 final class LaterCopies {
     /** Begins, with an origin and a length, the list of the chunks of whole copies. */
@@ -154,10 +155,17 @@ final class LaterCopies {
         return Optional.of(first);
     }
 
-    /** The copies of a slice's stored bytes that were made after its own extent. */
+    /** The copies of a slice's stored bytes that were made after its own extent. Plaintext may also have encrypted ones. */
     List<Copy> of(ExtentSlice slice) {
+        return LongStream.of(slice.extentLength(), slice.encryptedLength())
+                .distinct()
+                .boxed()
+                .flatMap(length -> of(slice, length).stream())
+                .toList();
+    }
+
+    private List<Copy> of(ExtentSlice slice, long length) {
         Reader reader = scratch.begin();
-        long length = slice.extentLength();
         List<Copy> copies = new ArrayList<>();
         chunks.each(reader, key(WHOLE, slice.origin(), length, 0).array(), (placed, holders) -> {
             if (slice.packing() != null || placed.extent().succeeds(slice.extent())) {
@@ -170,7 +178,8 @@ final class LaterCopies {
             chunks.each(
                     reader,
                     key(PACKS, packed.extent(), 0).array(),
-                    (placed, holders) -> copies.add(new Copy(slice.stored().movedTo(packed), holders)));
+                    (placed, holders) ->
+                            copies.add(new Copy(slice.stored().movedTo(packed).stored(), holders)));
         }
         return copies;
     }

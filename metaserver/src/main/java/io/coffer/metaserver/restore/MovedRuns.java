@@ -33,7 +33,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Moves the runs of a backup to the copies that conversions and packing have made since. The former extents were deleted after those moves, so
+ * Moves the runs of a backup to the copies that conversions, packing and encryption have made since. The former extents were deleted after those moves, so
  * the objects would be lost otherwise. A run stays where it is unless a copy tolerates more failures. It works on the groups side by side.
  */
 final class MovedRuns {
@@ -44,6 +44,7 @@ final class MovedRuns {
 
     private final Map<VolumeId, Volume> volumes;
     private final Map<VolumeId, VolumeKind> needed = new TreeMap<>();
+    private volatile boolean hasEncrypted;
 
     MovedRuns(RestoredMetadata metadata) {
         this.metadata = metadata;
@@ -69,6 +70,11 @@ final class MovedRuns {
                     move(store, ContentRows.PIECES, StoredPiece::content, StoredPiece::withContent);
                 });
         return needed;
+    }
+
+    /** Whether plaintext has moved to an encrypted copy. */
+    boolean hasEncrypted() {
+        return hasEncrypted;
     }
 
     private <V> void move(
@@ -138,6 +144,9 @@ final class MovedRuns {
             return run;
         }
         StoredRun moved = moves.move(run, best, StoredExtent.RESTORED_IN_PART);
+        if (best.extentLength() != slice.extentLength()) {
+            hasEncrypted = true;
+        }
         if (later != null && best.packing() != null) {
             claim(tx, best);
         }

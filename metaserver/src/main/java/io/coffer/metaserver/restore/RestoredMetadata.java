@@ -122,7 +122,7 @@ public final class RestoredMetadata implements AutoCloseable {
             for (GroupId group : opened.bucketGroups()) {
                 RestoredForks.settle(group, opened.store(group), opened.map());
             }
-            opened.migrate();
+            opened.raiseTo(KnownVersions.SERVED);
             int count = Math.clamp(Math.ceilDiv(opened.map().disks().size(), DISKS_PER_STORE), 1, MAX_LISTING_STORES);
             StoreResources.requireBackgroundThreads(Math.min(count, THREADS));
             opened.listings.open(listings, count, opened.resources);
@@ -137,14 +137,14 @@ public final class RestoredMetadata implements AutoCloseable {
         }
     }
 
-    private void migrate() throws RefusedException {
+    private void raiseTo(int version) throws RefusedException {
         for (GroupId group : bucketGroups()) {
-            if (store(group).version() < KnownVersions.SERVED) {
-                var _ = apply(group, store(group), new RaiseGroupVersion(KnownVersions.SERVED));
+            if (store(group).version() < version) {
+                var _ = apply(group, store(group), new RaiseGroupVersion(version));
             }
         }
-        if (system().version() < KnownVersions.SERVED) {
-            tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.SERVED));
+        if (version() < version) {
+            tell(new ClusterCommand.RaiseClusterVersion(version));
         }
     }
 
@@ -161,6 +161,11 @@ public final class RestoredMetadata implements AutoCloseable {
     @SuppressWarnings("unchecked") // a query's type parameter is the type of its reply
     public <R extends Reply> R ask(SystemGroupQuery<R> query) throws RefusedException {
         return (R) new SystemGroupQueries(MapListener.NONE).answer(system(), query);
+    }
+
+    /** The cluster version, which {@link #renew} may raise. */
+    public int version() {
+        return system().version();
     }
 
     public ClusterMap map() {
@@ -240,11 +245,16 @@ public final class RestoredMetadata implements AutoCloseable {
                 throw new DamagedException(
                         "the metadata in the backup are of cluster " + found + ", not of " + cluster);
             }
+            Successors successors = survey.successors();
+            MovedRuns moved = new MovedRuns(this);
+            Map<VolumeId, VolumeKind> needed = moved.move();
+            if (moved.hasEncrypted()) {
+                // The copies prove that the upgrade was finished, and earlier releases cannot read their seals.
+                raiseTo(KnownVersions.RELEASE_0_6);
+            }
             Transaction system = system().begin();
             RenewedMap map = new RenewedMap(system, map(), nowMillis);
             founder.ifPresent(map::replaceMetaservers);
-            Successors successors = survey.successors();
-            Map<VolumeId, VolumeKind> needed = new MovedRuns(this).move();
             needed.putAll(successors.choose());
             successors.replace(map.adopt(survey, needed), nowMillis);
             map.cancelDepartures();

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -44,25 +45,32 @@ import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Restores of backups whose extents were converted or packed since. */
+/** Restores of backups whose extents were converted, packed or encrypted since. */
 final class RewrittenRestoreTest extends RestoreFixture {
+    private static final int ENCRYPTED = LENGTH + SealedLayout.TAG_BYTES;
+
     /** Stores a pack of two extents in {@link #LATER}. They lie in its second and third chunk. */
     private ExtentId pack(ExtentId first, ExtentId second, int... bySlot) {
+        return pack(LENGTH, first, second, bySlot);
+    }
+
+    private ExtentId pack(int length, ExtentId first, ExtentId second, int... bySlot) {
         ExtentId pack = PackIndex.asPack(ExtentId.create(takenMillis + DAY, random));
         ByteBuffer[] chunks =
-                Stream.generate(() -> ByteBuffer.allocate(LENGTH)).limit(5).toArray(ByteBuffer[]::new);
+                Stream.generate(() -> ByteBuffer.allocate(length)).limit(5).toArray(ByteBuffer[]::new);
         chunks[0]
                 .duplicate()
                 .put(new PackIndex(List.of(
-                                new PackIndex.Entry(first.low(), LENGTH, LENGTH),
-                                new PackIndex.Entry(second.low(), 2 * LENGTH, LENGTH)))
+                                new PackIndex.Entry(first.low(), length, length),
+                                new PackIndex.Entry(second.low(), 2 * length, length)))
                         .encode());
         ErasureCode.of(new ProtectionScheme.ErasureCoded(3, 2))
                 .encode(Arrays.copyOf(chunks, 3), Arrays.copyOfRange(chunks, 3, 5));
-        store(LATER, 3 * LENGTH, pack, bySlot);
+        store(LATER, 3L * length, pack, bySlot);
         for (int slot = 0; slot < chunks.length; slot++) {
             disks.contents.put(
                     new ChunkAddress(LATER.members().get(slot).disk(), LATER.id(), 1, pack, slot),
@@ -116,6 +124,53 @@ final class RewrittenRestoreTest extends RestoreFixture {
         assertThat(membersOf(LATER)).isEqualTo(LATER.members());
         assertThat(membersOf(laterCopies)).isEqualTo(laterCopies.members());
         assertThat(restored.survey().unknown().chunks()).isEqualTo(5);
+    }
+
+    @Test
+    void plaintextThatWasEncryptedSinceGetsItsDerivedSealAndTheVersionThatReadsIt() throws Exception {
+        ExtentId copied = put("copies", extent(COPIES));
+        store(COPIES, ENCRYPTED, successor(copied), 0, 1, 2);
+        ExtentId coded = put("coded", extent(CODED));
+        store(LATER, ENCRYPTED, successor(successor(coded)), 7, 6, 5, 4, GONE);
+        ExtentId standIn = putStandIn("stand-in");
+        store(CODED, ENCRYPTED, successor(standIn), 0, 1, 2, 3, 4);
+        ExtentId small = put("small", extent(COPIES));
+        ExtentId inPack = extent(COPIES).extent();
+        put(
+                "packed",
+                extent(COPIES).movedTo(packed(PackIndex.asPack(extent(CODED).extent()), LENGTH, inPack)));
+        pack(ENCRYPTED, small, inPack, 7, 6, 5, 4, 3);
+
+        assertThat(restore()).isEmpty();
+
+        Map<String, ExtentId> origins =
+                Map.of("copies", copied, "coded", coded, "stand-in", standIn, "small", small, "packed", inPack);
+        for (Map.Entry<String, ExtentId> object : origins.entrySet()) {
+            ExtentSlice slice = sliceOf(object.getKey());
+            assertThat(slice.seal()).isEqualTo(Seal.derived(object.getValue().low(), LENGTH));
+            assertThat(slice.origin()).isEqualTo(object.getValue().low());
+            assertThat(slice.extentLength()).isEqualTo(ENCRYPTED);
+            assertThat(slice.length()).isEqualTo(LENGTH);
+            assertThat(isCounted(slice.extent())).as("no orphan").isTrue();
+        }
+        assertThat(restored.survey().unknown()).matches(unknown -> unknown.chunks() == 0 && unknown.bytes() == 0);
+        assertThat(restored.version()).isEqualTo(KnownVersions.RELEASE_0_6);
+        assertThat(restored.store(GROUP).version()).isEqualTo(KnownVersions.RELEASE_0_6);
+    }
+
+    @Test
+    void anEncryptedCopyIsNotTakenForIntactPlaintextOrForBytesThatHaveASeal() throws Exception {
+        ExtentId kept = put("kept", extent(COPIES));
+        store(COPIES, kept, 0, 1, 2);
+        store(COPIES, ENCRYPTED, successor(kept), 0, 1, 2);
+        ExtentId sealed = put("sealed", extent(COPIES).withSeal(new Seal(ByteBuffer.allocate(90))));
+        store(COPIES, ENCRYPTED, successor(sealed), 0, 1, 2);
+
+        assertThat(restore()).containsExactly("sealed");
+
+        assertThat(sliceOf("kept").extent()).isEqualTo(kept);
+        assertThat(restored.survey().unknown().chunks()).isEqualTo(6);
+        assertThat(restored.version()).isEqualTo(KnownVersions.SERVED);
     }
 
     @Test
