@@ -82,6 +82,18 @@ public interface FileSystem {
     /** Deletes a file or a directory with everything in it; does nothing when there is none. Not atomic. */
     void deleteRecursively(String path) throws IOException;
 
+    /**
+     * Overwrites a file, or each file of a tree, with zeros, and deletes it. That is durable when this returns. Nothing happens if there is
+     * no such path. Use it for keys and other secrets, because a deleted file stays readable on the device.
+     *
+     * <p>The path is first renamed to its name with {@link #TEMPORARY_SUFFIX}, so that a crash leaves it whole or absent. Call this again
+     * after a crash, even if the path is absent: it also destroys anything under that temporary name.
+     *
+     * <p>A symbolic link is deleted and not followed. A file with another hard link is only deleted, until its last name is destroyed.
+     * Flash, snapshots and copy-on-write file systems may keep the old blocks.
+     */
+    void destroy(String path) throws IOException;
+
     /** Moves a file or directory; a file (not a directory with content) at {@code to} is replaced atomically. */
     void rename(String from, String to) throws IOException;
 

@@ -341,6 +341,29 @@ public final class RealFileSystem implements FileSystem {
     }
 
     @Override
+    public void destroy(String path) throws IOException {
+        Destruction.destroy(this, path, entry -> translated(() -> examineForDestruction(below(entry))));
+    }
+
+    /** Also makes a read-only file writable, which keys often are. */
+    private static Destruction.Entry examineForDestruction(Path real) throws IOException {
+        if (!exists(real, LinkOption.NOFOLLOW_LINKS)) {
+            return Destruction.Entry.ABSENT;
+        }
+        if (Files.isDirectory(real, LinkOption.NOFOLLOW_LINKS)) {
+            return Destruction.Entry.DIRECTORY;
+        }
+        if (!Files.isRegularFile(real, LinkOption.NOFOLLOW_LINKS)
+                || (int) Files.getAttribute(real, "unix:nlink", LinkOption.NOFOLLOW_LINKS) > 1) {
+            return Destruction.Entry.LINK;
+        }
+        if (!Files.isWritable(real)) {
+            Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rw-------"));
+        }
+        return Destruction.Entry.FILE;
+    }
+
+    @Override
     public void rename(String from, String to) throws IOException {
         Path source = below(from);
         Path target = below(to);

@@ -56,6 +56,11 @@ public final class WatchedFileSystem implements FileSystem {
     }
 
     @Override
+    public void destroy(String path) throws IOException {
+        calls.run(WRITE, () -> files.destroy(path));
+    }
+
+    @Override
     public void rename(String from, String to) throws IOException {
         calls.run(WRITE, () -> files.rename(from, to));
     }

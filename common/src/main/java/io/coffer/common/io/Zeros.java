@@ -3,7 +3,7 @@ package io.coffer.common.io;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Writes zeros where a hole can't be punched: reads the same, frees nothing. */
+/** Writes zeros over a range of a file. Unlike a hole, that frees nothing and replaces the old bytes on the device. */
 final class Zeros {
     private static final int STEP_BYTES = 64 * 1024;
     private static final ByteBuffer ZEROS =

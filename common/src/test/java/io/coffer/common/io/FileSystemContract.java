@@ -332,6 +332,26 @@ public abstract class FileSystemContract {
     }
 
     @Test
+    void destroyOverwritesATreeAndTheRemainsOfAnEarlierAttempt() throws IOException {
+        files.createDirectories("d/e");
+        files.replace("d/e/key", "secret".getBytes(UTF_8));
+        files.replace("keep", new byte[1]);
+        try (StorageFile key = files.open("d/e/key", OpenMode.READ);
+                StorageFile remains = files.open("d.tmp", OpenMode.CREATE)) {
+            remains.write(ByteBuffer.wrap("secret".getBytes(UTF_8)), 0);
+            files.destroy("d");
+            for (StorageFile file : new StorageFile[] {key, remains}) {
+                ByteBuffer content = ByteBuffer.allocate(6);
+                file.readFully(content, 0);
+                assertThat(content.array()).containsOnly(0);
+            }
+        }
+        files.destroy("d");
+        files.destroy("missing/key");
+        assertThat(files.list("")).containsExactly("keep");
+    }
+
+    @Test
     void renameReplacesFilesAndMovesDirectories() throws IOException {
         files.replace("a", "a".getBytes(UTF_8));
         files.replace("b", "b".getBytes(UTF_8));

@@ -45,6 +45,24 @@ class RealFileSystemTest extends FileSystemContract {
     }
 
     @Test
+    void destroyLeavesContentThatOtherNamesStillUse() throws Exception {
+        Path outside = Files.writeString(directory.resolve("outside"), "kept");
+        Path tree = Files.createDirectory(directory.resolve("tree"));
+        Files.createLink(tree.resolve("hard"), outside);
+        Files.createSymbolicLink(tree.resolve("soft"), outside);
+        Files.createSymbolicLink(tree.resolve("up"), directory);
+        Path key = Files.writeString(tree.resolve("key"), "secret");
+        Files.createLink(tree.resolve("key-again"), key);
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
+        try (var opened = Files.newInputStream(key)) {
+            files.destroy("tree");
+            assertThat(opened.readAllBytes()).hasSize(6).containsOnly(0);
+        }
+        assertThat(outside).hasContent("kept");
+        assertThat(files.list("")).containsExactly("outside");
+    }
+
+    @Test
     void onlyItsOwnerMayEnterAPrivateDirectory() throws Exception {
         RealFileSystem.at(directory).createPrivateDirectory("private");
         assertThat(Files.getPosixFilePermissions(directory.resolve("private")))

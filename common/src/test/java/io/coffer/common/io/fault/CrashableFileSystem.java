@@ -1,6 +1,7 @@
 package io.coffer.common.io.fault;
 
 import io.coffer.common.io.AlreadyLockedException;
+import io.coffer.common.io.Destruction;
 import io.coffer.common.io.FileExistsException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
@@ -257,6 +258,20 @@ public final class CrashableFileSystem implements FileSystem {
                 unlink(path, node);
             }
         }
+    }
+
+    @Override
+    public void destroy(String path) throws IOException {
+        Destruction.destroy(this, path, entry -> {
+            synchronized (machine) {
+                machine.requirePower(machine.boot());
+                return switch (find(entry)) {
+                    case DirectoryNode directory -> Destruction.Entry.DIRECTORY;
+                    case FileNode file -> Destruction.Entry.FILE;
+                    case null -> Destruction.Entry.ABSENT;
+                };
+            }
+        });
     }
 
     @Override

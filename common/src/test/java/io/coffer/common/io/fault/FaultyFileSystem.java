@@ -131,6 +131,12 @@ public final class FaultyFileSystem implements FileSystem {
     }
 
     @Override
+    public void destroy(String path) throws IOException {
+        meet(Operation.DELETE, path);
+        sound.destroy(path);
+    }
+
+    @Override
     public void rename(String from, String to) throws IOException {
         meet(Operation.RENAME, from);
         sound.rename(from, to);

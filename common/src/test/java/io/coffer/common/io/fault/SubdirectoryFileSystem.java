@@ -57,6 +57,11 @@ public final class SubdirectoryFileSystem implements FileSystem {
     }
 
     @Override
+    public void destroy(String path) throws IOException {
+        whole.destroy(below(path));
+    }
+
+    @Override
     public void rename(String from, String to) throws IOException {
         whole.rename(below(from), below(to));
     }

@@ -2,6 +2,7 @@ package io.coffer.common.io.model;
 
 import io.coffer.common.hardware.HardDiskModel;
 import io.coffer.common.io.AlreadyLockedException;
+import io.coffer.common.io.Destruction;
 import io.coffer.common.io.FileExistsException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
@@ -140,6 +141,17 @@ final class HardDiskFiles implements FileSystem {
             }
             delete(path);
         }
+    }
+
+    @Override
+    public void destroy(String path) throws IOException {
+        Destruction.destroy(this, path, entry -> {
+            Inode inode = find(entry);
+            if (inode == null) {
+                return Destruction.Entry.ABSENT;
+            }
+            return inode.directory ? Destruction.Entry.DIRECTORY : Destruction.Entry.FILE;
+        });
     }
 
     @Override

@@ -1,0 +1,61 @@
+package io.coffer.common.io;
+
+import java.io.IOException;
+
+/** The steps of {@link FileSystem#destroy}, for the file systems that implement it. */
+public final class Destruction {
+    /** The treatment that a directory entry needs before it is deleted. */
+    public enum Entry {
+        ABSENT,
+        DIRECTORY,
+        /** A regular file with no other name. */
+        FILE,
+        /** A symbolic link, a special file, or one of several hard links. Its content is left alone. */
+        LINK
+    }
+
+    /** Examines an entry without following a symbolic link. */
+    public interface Examiner {
+        Entry examine(String path) throws IOException;
+    }
+
+    private Destruction() {}
+
+    public static void destroy(FileSystem files, String path, Examiner examiner) throws IOException {
+        StoragePaths.requireBelowRoot(path);
+        String parent = StoragePaths.parent(path);
+        String temporary = path.endsWith(FileSystem.TEMPORARY_SUFFIX) ? path : path + FileSystem.TEMPORARY_SUFFIX;
+        boolean changed = overwriteAndDelete(files, temporary, examiner);
+        if (examiner.examine(path) != Entry.ABSENT) {
+            files.rename(path, temporary);
+            files.syncDirectory(parent);
+            changed = overwriteAndDelete(files, temporary, examiner);
+        }
+        if (changed) {
+            files.syncDirectory(parent);
+        }
+    }
+
+    /** Returns whether the path existed. */
+    private static boolean overwriteAndDelete(FileSystem files, String path, Examiner examiner) throws IOException {
+        switch (examiner.examine(path)) {
+            case ABSENT -> {
+                return false;
+            }
+            case DIRECTORY -> {
+                for (String name : files.list(path)) {
+                    overwriteAndDelete(files, StoragePaths.join(path, name), examiner);
+                }
+            }
+            case FILE -> {
+                try (StorageFile file = files.open(path, OpenMode.READ_WRITE)) {
+                    Zeros.write(file, 0, file.size());
+                    file.sync();
+                }
+            }
+            case LINK -> {}
+        }
+        files.delete(path);
+        return true;
+    }
+}
