@@ -20,6 +20,10 @@ public final class Sealer {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final int MIN_BYTES = 1 + NONCE_BYTES + TAG_BITS / 8;
+
+    /** The number of bytes by which a sealed secret is longer than the secret. */
+    public static final int OVERHEAD = MIN_BYTES;
+
     private static final int SLICE_BYTES = 16 << 10;
     private static final String CIPHER = "AES/GCM/NoPadding";
 
@@ -78,6 +82,11 @@ public final class Sealer {
     /** Returns 32 secret bytes that are the same on every node, and that reveal nothing about the key or about those of another purpose. */
     public byte[] derive(String purpose) {
         return Hmacs.sign(Hmacs.SHA_256, clusterKey.getEncoded(), purpose.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** A sealer whose key is {@linkplain #derive derived} for a purpose. */
+    public Sealer subkey(String purpose) {
+        return new Sealer(derive(purpose), random);
     }
 
     private Cipher cipher(int mode, byte[] nonce, String of) throws GeneralSecurityException {

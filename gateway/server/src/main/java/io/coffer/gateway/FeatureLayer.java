@@ -17,6 +17,7 @@ import io.coffer.gateway.feature.address.LocalNetwork;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.config.ClusterSettings;
+import io.coffer.gateway.feature.delivery.CacheKeys;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.FolderArchives;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
@@ -149,6 +150,7 @@ final class FeatureLayer implements Measured {
                 access.acls,
                 store.objects,
                 access.encryption,
+                parts.sealer().sealer(),
                 access.profiles,
                 clock,
                 parts.random())));
@@ -192,7 +194,12 @@ final class FeatureLayer implements Measured {
         rateLimits = new RateLimits(metadata);
         rateShares = measured(new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM));
         stored = new StoredObjects(store.objects, store.keys);
-        cache = measured(new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM));
+        cache = measured(new ObjectCache(
+                stored,
+                new CacheKeys(store.keys, parts.sealer().sealer(), parts.secrets()),
+                settings.cache(),
+                clock,
+                Ticker.SYSTEM));
         jobs.add(_ -> new PurgeOrders(metadata).job(cache));
         afterJobs.add(cache);
         archives = new FolderArchives(store.objects.list(), access.shares);

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.accesslog;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Activity;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.io.FileSystem;
@@ -9,6 +10,7 @@ import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
@@ -86,6 +88,7 @@ public final class AccessLogs implements AccessLog, Measured {
             AccessLists lists,
             ObjectService objects,
             ObjectEncryption encryption,
+            Sealer sealer,
             SwitchSource profiles,
             InstantSource clock,
             Supplier<RandomGenerator> random) {}
@@ -191,7 +194,12 @@ public final class AccessLogs implements AccessLog, Measured {
 
     /** Takes over the lines that an earlier run has left on the disk. */
     void open(FileSystem home) {
-        Spool files = new Spool(home, DIRECTORY, parts.clock().millis());
+        Spool files = new Spool(
+                home,
+                DIRECTORY,
+                parts.sealer(),
+                () -> parts.metadata().isKnownToHaveReached(KnownVersions.RELEASE_0_6),
+                parts.clock().millis());
         try {
             for (String file : files.files()) {
                 adopt(files, file);

@@ -4,6 +4,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
 import java.io.ByteArrayInputStream;
@@ -12,9 +13,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +31,9 @@ final class Spool {
     private static final Logger LOG = LoggerFactory.getLogger(Spool.class);
 
     private static final int MAGIC = 0x4346414c; // CFAL
-    private static final int VERSION = 1;
+    private static final int PLAIN = 1;
+    private static final int SEALED = 2;
+    private static final String SEALED_FOR = "access log";
     private static final String ENDING = ".lines";
 
     /** The least space that a file takes on a disk. Counting it bounds the number of files as well. */
@@ -39,6 +44,8 @@ final class Spool {
 
     private final FileSystem home;
     private final String directory;
+    private final Sealer sealer;
+    private final BooleanSupplier maySeal;
     private final AtomicLong next;
 
     /** A file was read, and is of no use. Other errors of reading may pass. */
@@ -53,9 +60,12 @@ final class Spool {
 
     /**
      * @param directory in {@code home}; it is made when it is first needed
+     * @param maySeal whether no earlier release can come to read the files; must not block
      * @param nowMillis names of files begin with it, so that they sort behind those of earlier runs
      */
-    Spool(FileSystem home, String directory, long nowMillis) {
+    Spool(FileSystem home, String directory, Sealer sealer, BooleanSupplier maySeal, long nowMillis) {
+        this.sealer = sealer;
+        this.maySeal = maySeal;
         this.home = home;
         this.directory = directory;
         this.next = new AtomicLong(nowMillis << 16);
@@ -107,30 +117,38 @@ final class Spool {
         }
     }
 
-    static byte[] encode(Content content) throws IOException {
+    byte[] encode(Content content) throws IOException {
+        boolean seals = maySeal.getAsBoolean();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         LogRoute route = content.route();
         out.writeInt(MAGIC);
-        out.writeByte(VERSION);
+        out.writeByte(seals ? SEALED : PLAIN);
         out.writeUTF(route.source());
         out.writeUTF(route.owner().value());
         out.writeUTF(route.region());
         writeBytes(route.logging().toXml(), out);
         out.writeLong(content.day());
         out.writeInt(content.count());
-        writeBytes(content.lines(), out);
+        writeBytes(seals ? sealed(content.lines()) : content.lines(), out);
         out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
         return bytes.toByteArray();
     }
 
-    static Content decode(byte[] file) throws IOException {
+    private ByteBuffer sealed(ByteBuffer lines) {
+        byte[] plain = new byte[lines.remaining()];
+        lines.get(lines.position(), plain);
+        return sealer.seal(SEALED_FOR, plain);
+    }
+
+    Content decode(byte[] file) throws IOException {
         int end = file.length - Integer.BYTES;
         if (end < 0 || ByteBuffer.wrap(file).getInt(end) != checksum(file, end)) {
             throw new DamagedException("the file is incomplete or damaged", null);
         }
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(file, 0, end));
-        if (in.readInt() != MAGIC || in.readUnsignedByte() != VERSION) {
+        int version = in.readInt() == MAGIC ? in.readUnsignedByte() : 0;
+        if (version != PLAIN && version != SEALED) {
             throw new DamagedException("the file is of another format", null);
         }
         try {
@@ -139,7 +157,13 @@ final class Spool {
                     new AccountId(in.readUTF()),
                     in.readUTF(),
                     BucketLoggingStatus.Stored.parse(readBytes(in)));
-            return new Content(route, in.readLong(), in.readInt(), readBytes(in));
+            return new Content(
+                    route,
+                    in.readLong(),
+                    in.readInt(),
+                    version == PLAIN ? readBytes(in) : ByteBuffer.wrap(sealer.open(SEALED_FOR, readBytes(in))));
+        } catch (GeneralSecurityException e) {
+            throw new DamagedException("the file was encrypted with another cluster key", e);
         } catch (RequestException e) {
             throw new DamagedException("the file does not say where its lines go", e);
         }

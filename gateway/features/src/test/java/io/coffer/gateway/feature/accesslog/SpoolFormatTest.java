@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SpoolFormatTest {
+    static final Sealer SEALER = new Sealer(new byte[32], new SecureRandom());
+
     static final LogRoute ROUTE = new LogRoute(
             "data",
             new AccountId("000000000001"),
@@ -43,15 +48,33 @@ class SpoolFormatTest {
 
     @Test
     void aFileHasTheseBytes() throws IOException {
-        assertThat(HexFormat.of().formatHex(Spool.encode(CONTENT))).isEqualTo(GOLDEN);
-        assertThat(Spool.decode(HexFormat.of().parseHex(GOLDEN))).isEqualTo(CONTENT);
+        assertThat(HexFormat.of().formatHex(spool(false).encode(CONTENT))).isEqualTo(GOLDEN);
+        assertThat(spool(true).decode(HexFormat.of().parseHex(GOLDEN))).isEqualTo(CONTENT);
+    }
+
+    @Test
+    void aFileOfVersion2HasSealedLines() throws IOException {
+        String head = GOLDEN.substring(10, GOLDEN.length() - "00000002780afcaa80e8".length());
+        byte[] golden = HexFormat.of()
+                .parseHex("4346414c02" + head + "0000001f"
+                        + "01000000000000000000000000b6ad95fa2c0d57a1cf6b5c6d86a1f40a89fd" + "0b6a1b4d");
+
+        assertThat(spool(false).decode(golden)).isEqualTo(CONTENT);
+        byte[] written = spool(true).encode(CONTENT);
+        assertThat(HexFormat.of().formatHex(written)).startsWith("4346414c02" + head + "0000001f01");
+        assertThat(spool(true).decode(written)).isEqualTo(CONTENT);
+    }
+
+    private static Spool spool(boolean seals) {
+        return new Spool(new CrashableFileSystem(), "spool", SEALER, () -> seals, 0);
     }
 
     @Test
     void aTornFileIsRefused() {
         byte[] whole = HexFormat.of().parseHex(GOLDEN);
         for (int length : new int[] {0, 3, whole.length - 1}) {
-            assertThatThrownBy(() -> Spool.decode(Arrays.copyOf(whole, length))).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> spool(true).decode(Arrays.copyOf(whole, length)))
+                    .isInstanceOf(IOException.class);
         }
     }
 }

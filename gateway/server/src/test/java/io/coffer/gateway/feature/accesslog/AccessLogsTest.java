@@ -25,6 +25,7 @@ import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.Interceptor;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -232,6 +233,11 @@ class AccessLogsTest {
         assertThat(logs().metrics().value("coffer.access.log.memory.bytes")).isZero();
         owner.ok("GET", "/data?location", "");
         logs().leave();
+        assertThat(disk.list("access-logs")).hasSize(2);
+        for (String file : disk.list("access-logs")) {
+            assertThat(new String(disk.readSmall("access-logs/" + file, 1 << 20), StandardCharsets.ISO_8859_1))
+                    .doesNotContain("REST.GET");
+        }
         store.metadata.intercept(Interceptor.NONE);
         store.gateway = store.newGateway();
         logs().open(disk);
@@ -331,7 +337,8 @@ class AccessLogsTest {
     @Test
     void linesBeyondTheirRoomAreDroppedAndCounted() {
         LogLedger ledger = new LogLedger(new LogLedger.Room(10, 1 << 20, 8192));
-        Backlog backlog = new Backlog(SpoolFormatTest.ROUTE, new Spool(disk, "few", 0), ledger);
+        Backlog backlog = new Backlog(
+                SpoolFormatTest.ROUTE, new Spool(disk, "few", SpoolFormatTest.SEALER, () -> true, 0), ledger);
         backlog.add(new byte[11], 0);
         for (int i = 0; i < 3; i++) {
             backlog.add(new byte[10], 0);
@@ -358,7 +365,7 @@ class AccessLogsTest {
     @Test
     void aLogThatIsStuckLeavesMemoryForOthersWhenTheDiskIsFull() {
         LogLedger ledger = new LogLedger(new LogLedger.Room(100, 0, 8192));
-        Spool spool = new Spool(disk, "full", 0);
+        Spool spool = new Spool(disk, "full", SpoolFormatTest.SEALER, () -> true, 0);
         Backlog stuck = new Backlog(SpoolFormatTest.ROUTE, spool, ledger);
         for (int i = 0; i < 20; i++) {
             stuck.add(new byte[10], 0);

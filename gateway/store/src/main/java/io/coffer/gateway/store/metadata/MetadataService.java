@@ -279,6 +279,11 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return version >= wanted;
     }
 
+    /** Like {@link #hasReached}, but by the last answer, for a caller that must not wait. */
+    public boolean isKnownToHaveReached(int wanted) {
+        return version >= wanted;
+    }
+
     /** The id of the cluster as text. */
     public String clusterId() throws RequestException {
         String known = clusterId;

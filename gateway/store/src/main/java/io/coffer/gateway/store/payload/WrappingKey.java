@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.payload;
 
 import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.seal.Sealer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -55,6 +56,11 @@ public final class WrappingKey {
             throw new GeneralSecurityException("a data key was wrapped wrongly");
         }
         return wrapped;
+    }
+
+    /** A key for another purpose, which reveals nothing about this one. */
+    public Sealer derive(String purpose, SecureRandom random) {
+        return new Sealer(bytes, random).subkey(purpose);
     }
 
     public DataSeal.Wrapper name() {

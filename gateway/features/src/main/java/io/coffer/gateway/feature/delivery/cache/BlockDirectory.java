@@ -39,12 +39,13 @@ final class BlockDirectory {
         this.capacity = capacity;
     }
 
-    /** Takes over the files of an earlier run. Files that are not named like blocks are left alone. */
+    /** Takes over the files of an earlier run. It deletes the unencrypted blocks of earlier releases, and leaves alone files that are not named like blocks. */
     void load() throws IOException {
         files.createDirectories(BLOCKS);
         for (String name : files.list(BLOCKS)) {
             if (BlockFile.isName(name)) {
                 try (StorageFile file = files.open(path(name), OpenMode.READ)) {
+                    BlockFile.requireFormat(file);
                     add(name, file.size());
                 } catch (IOException e) {
                     delete(name);
@@ -64,15 +65,10 @@ final class BlockDirectory {
     }
 
     /** Fills the target with the block. Otherwise it deletes the file and throws. */
-    void read(BlockId id, ByteBuffer target) throws IOException {
-        String name = BlockFile.name(id);
+    void read(BlockFile block, ByteBuffer target) throws IOException {
+        String name = block.name();
         try (StorageFile file = files.open(path(name), OpenMode.READ)) {
-            ByteBuffer head = ByteBuffer.allocate(BlockFile.headBytes(id));
-            file.readFully(head, 0);
-            file.readFully(target.duplicate(), head.capacity());
-            if (!head.flip().equals(BlockFile.head(id, target))) {
-                throw new IOException("the file " + name + " is damaged");
-            }
+            block.read(file, target);
         } catch (IOException e) {
             delete(name);
             throw e;
@@ -80,16 +76,14 @@ final class BlockDirectory {
     }
 
     /** Called by one thread at a time. */
-    void write(BlockId id, ByteBuffer bytes) throws IOException {
-        String name = BlockFile.name(id);
-        ByteBuffer head = BlockFile.head(id, bytes);
-        long size = (long) head.remaining() + bytes.remaining();
+    void write(BlockFile block, ByteBuffer bytes) throws IOException {
+        String name = block.name();
+        long size = block.size();
         if (touch(name) || !makeRoom(size)) {
             return;
         }
         try (StorageFile file = files.open(path(name), OpenMode.CREATE)) {
-            file.write(head.duplicate(), 0);
-            file.write(bytes.duplicate(), head.remaining());
+            block.write(file, bytes);
         } catch (IOException e) {
             delete(name);
             throw e;

@@ -77,15 +77,15 @@ final class DiskBlocks implements AutoCloseable {
         return failures.sum();
     }
 
-    boolean has(BlockId id) {
-        return !isResting() && directory.touch(BlockFile.name(id));
+    boolean has(BlockFile block) {
+        return !isResting() && directory.touch(block.name());
     }
 
     /** Whether the target was filled with the block. If not, the disk may still write into it, and the caller must only release it. */
-    boolean read(BlockId id, CountedBytes target) {
+    boolean read(BlockFile block, CountedBytes target) {
         CompletableFuture<Boolean> done = holding(target, readers, () -> {
             try {
-                directory.read(id, target.slice(0, target.length()));
+                directory.read(block, target.slice(0, target.length()));
                 return true;
             } catch (IOException e) {
                 failures.increment();
@@ -97,12 +97,12 @@ final class DiskBlocks implements AutoCloseable {
     }
 
     /** Writes the block some time soon, or not at all. */
-    void offer(BlockId id, CountedBytes bytes) {
+    void offer(BlockFile block, CountedBytes bytes) {
         if (!isResting()) {
             var _ = holding(
                     bytes,
                     writer,
-                    () -> !isResting() && change(() -> directory.write(id, bytes.slice(0, bytes.length()))));
+                    () -> !isResting() && change(() -> directory.write(block, bytes.slice(0, bytes.length()))));
         }
     }
 

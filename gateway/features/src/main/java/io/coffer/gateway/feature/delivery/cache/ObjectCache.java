@@ -5,6 +5,7 @@ import io.coffer.common.io.CountedBytes;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stands in front of the stored objects. Which version is current is remembered for a second, and the bytes of versions for as long as
- * there is room. The bytes of encrypted objects are never written to disk. Thread-safe.
+ * there is room. On disk they are encrypted. Thread-safe.
  */
 public final class ObjectCache implements ObjectSource, AutoCloseable, Measured {
     /** About what a remembered name takes of the heap without its characters. */
@@ -26,6 +27,7 @@ public final class ObjectCache implements ObjectSource, AutoCloseable, Measured 
 
     private final MetricSet metrics = new MetricSet();
     private final ObjectSource origin;
+    private final Keys keys;
     private final CacheSettings settings;
     private final Recent<Name, @Nullable FoundObject> current;
     private final MemoryBlocks memory;
@@ -42,7 +44,16 @@ public final class ObjectCache implements ObjectSource, AutoCloseable, Measured 
 
     private record Name(BucketId bucket, String key) {}
 
-    public ObjectCache(ObjectSource origin, CacheSettings settings, InstantSource clock, Ticker ticker) {
+    /** Supplies the keys of the blocks on disk. */
+    @FunctionalInterface
+    public interface Keys {
+        /** Null if the object must not be written to disk. */
+        @Nullable
+        Sealer of(FoundObject object) throws RequestException;
+    }
+
+    public ObjectCache(ObjectSource origin, Keys keys, CacheSettings settings, InstantSource clock, Ticker ticker) {
+        this.keys = keys;
         this.origin = origin;
         this.settings = settings;
         this.current = new Recent<Name, @Nullable FoundObject>(
@@ -71,9 +82,7 @@ public final class ObjectCache implements ObjectSource, AutoCloseable, Measured 
     @Override
     public S3Response.Body open(Bucket bucket, FoundObject object, long offset, long length) throws RequestException {
         try {
-            CountedBytes first = object.version().size() > settings.maxObjectBytes(diskFor(object) != null)
-                    ? null
-                    : block(bucket, object, offset / BlockId.BYTES);
+            CountedBytes first = fits(object) ? block(bucket, object, offset / BlockId.BYTES) : null;
             return first == null
                     ? origin.open(bucket, object, offset, length)
                     : new Blocks(bucket, object, offset, length, first);
@@ -85,8 +94,14 @@ public final class ObjectCache implements ObjectSource, AutoCloseable, Measured 
         }
     }
 
-    private @Nullable DiskBlocks diskFor(FoundObject object) {
-        return object.version().attributes().encryption() == null ? disk : null;
+    private boolean fits(FoundObject object) throws RequestException {
+        long size = object.version().size();
+        return size <= settings.maxObjectBytes(false)
+                || (size <= settings.maxObjectBytes(true) && keyOnDisk(object) != null);
+    }
+
+    private @Nullable Sealer keyOnDisk(FoundObject object) throws RequestException {
+        return disk == null ? null : keys.of(object);
     }
 
     /** The block with a hold for the caller; null if the memory has no room for it. */
@@ -107,8 +122,9 @@ public final class ObjectCache implements ObjectSource, AutoCloseable, Measured 
             meanwhile.release();
             return true;
         }
-        DiskBlocks files = diskFor(object);
-        if (files != null && files.has(id) && loadFrom(files, id)) {
+        Sealer key = keyOnDisk(object);
+        BlockFile file = key == null ? null : new BlockFile(id, key);
+        if (disk != null && file != null && disk.has(file) && loadFrom(disk, file, id)) {
             diskHits.increment();
             return true;
         }
@@ -120,8 +136,8 @@ public final class ObjectCache implements ObjectSource, AutoCloseable, Measured 
         try (S3Response.Body body = origin.open(bucket, object, id.offset(), id.length())) {
             FillingSink.fill(bytes.slice(0, id.length()), body);
             memory.keep(id, bytes);
-            if (files != null) {
-                files.offer(id, bytes);
+            if (disk != null && file != null) {
+                disk.offer(file, bytes);
             }
             return true;
         } finally {
@@ -129,13 +145,13 @@ public final class ObjectCache implements ObjectSource, AutoCloseable, Measured 
         }
     }
 
-    private boolean loadFrom(DiskBlocks files, BlockId id) {
+    private boolean loadFrom(DiskBlocks files, BlockFile file, BlockId id) {
         CountedBytes bytes = memory.allocate(id.length());
         if (bytes == null) {
             return false;
         }
         try {
-            boolean read = files.read(id, bytes);
+            boolean read = files.read(file, bytes);
             if (read) {
                 memory.keep(id, bytes);
             }

@@ -15,14 +15,17 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.core.response.S3Response;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,6 +80,7 @@ final class ObjectCacheTest {
         }
     };
 
+    private Sealer key = new Sealer(new byte[32], new SecureRandom());
     private long sequence;
 
     @AfterEach
@@ -162,17 +166,47 @@ final class ObjectCacheTest {
     }
 
     @Test
-    void theDiskIsUsedAfterARestartButHoldsNothingEncrypted() throws Exception {
-        FoundObject plain = store("plain", 5000, null);
-        FoundObject encrypted = store("encrypted", 5000, Encryption.STORE_KEY);
-        fillDisk(plain, encrypted);
+    void theDiskIsUsedAfterARestartAndHoldsNoPlaintext() throws Exception {
+        FoundObject object = store("k", 100_000, Encryption.STORE_KEY);
+        fillDisk(object, store("kept off", 5000, null));
         assertThat(sound.list("blocks")).hasSize(1);
+        assertThat(HexFormat.of()
+                        .formatHex(
+                                sound.readSmall("blocks/" + sound.list("blocks").getFirst(), MIB)))
+                .doesNotContain(
+                        HexFormat.of().formatHex(bytesOf(object), 0, 16),
+                        HexFormat.of().formatHex(bytesOf(object), 99_984, 100_000));
 
         ObjectCache cache = cache(MIB, MIB);
-        check(cache, plain);
+        check(cache, object);
         assertThat(reads).hasValue(0);
-        check(cache, store("plain", 5000, null));
+        check(cache, store("k", 5000, null));
         assertThat(reads).hasValue(1);
+    }
+
+    @Test
+    void blocksOfEarlierReleasesAreDeleted() throws Exception {
+        sound.createDirectories("blocks");
+        sound.replace(
+                "blocks/0000000000000007-297bf4bfd3139362a0742007f2179921",
+                HexFormat.of().parseHex("43444301e2a405a40024"));
+
+        cache(MIB, MIB);
+
+        assertThat(sound.list("blocks")).isEmpty();
+    }
+
+    @Test
+    void aBlockUnderAFormerKeyIsAMissAndNoFailure() throws Exception {
+        FoundObject object = store("k", 5000, Encryption.STORE_KEY);
+        fillDisk(object);
+        key = key.subkey("rotated");
+
+        ObjectCache cache = cache(MIB, MIB);
+        check(cache, object);
+
+        assertThat(reads).hasValue(1);
+        assertThat(cache.metrics().value("coffer.cache.disk.failures")).isZero();
     }
 
     @Test
@@ -195,7 +229,9 @@ final class ObjectCacheTest {
         }
 
         assertThat(reads).hasValue(4);
-        assertThat(cache.metrics().value("coffer.cache.disk.failures")).isEqualTo(4);
+        assertThat(cache.metrics().value("coffer.cache.disk.failures"))
+                .as("all but the empty file, which the start deletes")
+                .isEqualTo(3);
     }
 
     @Test
@@ -250,6 +286,7 @@ final class ObjectCacheTest {
     private ObjectCache cache(long memoryBytes, long diskBytes) {
         ObjectCache cache = new ObjectCache(
                 origin,
+                object -> object.version().key().equals("kept off") ? null : key,
                 new CacheSettings(memoryBytes, diskBytes == 0 ? null : disk, diskBytes),
                 () -> Instant.ofEpochMilli(time.millis()),
                 time);
