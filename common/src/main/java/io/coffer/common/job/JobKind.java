@@ -155,6 +155,11 @@ public enum JobKind {
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the encryption keys and renews their tokens."),
     /** It is late one minute after a change in a bucket with a [search index](docs/reference/events-and-reports.md#the-search-index). */
     SEARCH_INDEX(Ownership.SHARE, Pause.ALLOWED, "", "Builds, updates and removes the search indexes of buckets."),
+    SECRET_SEALING(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Encrypts the hashes of passwords and the purge hooks that earlier releases stored as text."),
     SHARED_ADDRESS_SIGNAL(
             Ownership.EVERY_PROCESS,
             Pause.REFUSED,

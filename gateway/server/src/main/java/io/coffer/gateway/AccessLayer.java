@@ -63,7 +63,7 @@ final class AccessLayer {
         InstantSource clock = parts.clock();
         MetadataService metadata = store.metadata;
         audit = parts.audit().and(new RefusalLog(clock));
-        profiles = new Profiles(metadata, store.documents, settings.switches(), clock);
+        profiles = new Profiles(metadata, store.documents, parts.sealer().sealer(), settings.switches(), clock);
         profileChanges = new ProfileChanges(metadata, profiles, store.bucketService);
         newBuckets = new NewBuckets(metadata, profiles, settings.locks().longestWindow());
         hosts = new Hosts(profiles, settings.s3().baseDomains());

@@ -23,6 +23,7 @@ import io.coffer.gateway.access.federation.KeystoneLogins;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.identity.SecretSealing;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.api.admin.HealthService;
@@ -330,6 +331,7 @@ public final class Gateway implements Measured {
         WorkAssignment.Source share = share(self);
         FeatureLayer.JobContext context = new FeatureLayer.JobContext(scheduler, self, share);
         List<Job> jobs = new ArrayList<>(access.identities.jobs());
+        jobs.add(new SecretSealing(store.metadata, access.identities, access.profiles::sealHooks).job());
         jobs.add(store.rootKeys.job());
         jobs.addAll(store.rewrites.jobs(share, packAfter));
         jobs.addAll(features.jobs(context));

@@ -7,11 +7,16 @@ import java.nio.ByteBuffer;
 /**
  * The hash of a user's password, and how it was tried.
  *
+ * @param hash sealed from cluster version 9 on
  * @param lastUsedMillis the time of the last login; 0 if there was none
  * @param tries since the last login
  */
 public record Password(
         String hash, long createdMillis, boolean resetRequired, long lastUsedMillis, int tries, long lastTryMillis) {
+    public Password withHash(String other) {
+        return new Password(other, createdMillis, resetRequired, lastUsedMillis, tries, lastTryMillis);
+    }
+
     public Password withResetRequired(boolean now) {
         return new Password(hash, createdMillis, now, lastUsedMillis, tries, lastTryMillis);
     }

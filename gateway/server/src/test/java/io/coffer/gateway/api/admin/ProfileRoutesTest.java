@@ -26,8 +26,12 @@ import org.junit.jupiter.api.Test;
 
 /** Profiles are changed through the admin interface of one gateway, and another gateway follows. */
 final class ProfileRoutesTest extends TenantsFixture {
-    private final Profiles other =
-            new Profiles(metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock);
+    private final Profiles other = new Profiles(
+            metadata,
+            new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+            sealer.sealer(),
+            Layer.EMPTY,
+            clock);
 
     private Checksums checksumsOfLab() throws RequestException {
         AccountId lab = idOf("lab");
@@ -182,6 +186,7 @@ final class ProfileRoutesTest extends TenantsFixture {
         Profiles configured = new Profiles(
                 metadata,
                 new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+                sealer.sealer(),
                 Layer.ofLines("s3.checksums=ignore"),
                 clock);
         ProfileChanges changes =

@@ -14,6 +14,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.StoredSecrets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -57,7 +58,15 @@ public record Identities(
                 principals,
                 new ManagedPolicies(entities),
                 new AccessKeys(store, entities, access, sealer, switches, clock, texts),
-                new Passwords(entities, roots, devices, access, shares.passwords(), clock, random),
+                new Passwords(
+                        entities,
+                        roots,
+                        new StoredSecrets(metadata, sealer.sealer()),
+                        devices,
+                        access,
+                        shares.passwords(),
+                        clock,
+                        random),
                 new SecondFactors(devices, new VirtualDevices(metadata, devices), access, safeguards, clock),
                 new Tenants(store, switches, clock),
                 new Sessions(credentials, new SessionTokens(sealer), clock, texts),

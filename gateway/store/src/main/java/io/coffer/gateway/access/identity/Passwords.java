@@ -12,6 +12,7 @@ import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.StoredSecrets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -33,6 +34,7 @@ public final class Passwords {
 
     private final Entities entities;
     private final RootPasswords roots;
+    private final StoredSecrets secrets;
     private final Devices devices;
     private final IdentityAccess access;
     private final InstantSource clock;
@@ -42,6 +44,7 @@ public final class Passwords {
     Passwords(
             Entities entities,
             RootPasswords roots,
+            StoredSecrets secrets,
             Devices devices,
             IdentityAccess access,
             Turns hashing,
@@ -50,6 +53,7 @@ public final class Passwords {
         this.hashing = hashing;
         this.entities = entities;
         this.roots = roots;
+        this.secrets = secrets;
         this.devices = devices;
         this.access = access;
         this.clock = clock;
@@ -65,7 +69,8 @@ public final class Passwords {
                     "A password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters.");
         }
         try (Turns.Turn _ = hashing.enter(Party.of(caller.account()))) {
-            return new Password(PasswordHash.of(password, random), clock.millis(), resetRequired, 0, 0, 0);
+            return secrets.seal(
+                    new Password(PasswordHash.of(password, random), clock.millis(), resetRequired, 0, 0, 0));
         }
     }
 
@@ -99,7 +104,7 @@ public final class Passwords {
         Password hashed = hash(caller, password, false);
         access.acts().ofRootPassword(caller, account, true);
         roots.change(account.id(), _ -> Optional.of(hashed));
-        return hashed;
+        return secrets.open(hashed);
     }
 
     public void removeOfRoot(Caller caller, Account account) throws RequestException {
@@ -125,7 +130,7 @@ public final class Passwords {
     /** Whether the root's password is still the one with which a session began. A change elsewhere is noticed within a second. */
     public boolean isCurrent(Lineage ofRoot) throws RequestException {
         Predicate<Password> same =
-                password -> Lineage.of(ofRoot.account(), password).equals(ofRoot);
+                password -> Lineage.of(ofRoot.account(), secrets.open(password)).equals(ofRoot);
         return roots.recent(ofRoot.account()).filter(same).isPresent()
                 || roots.find(ofRoot.account()).filter(same).isPresent();
     }
@@ -174,13 +179,28 @@ public final class Passwords {
         Keeper<Password> keeper =
                 step -> roots.change(claimed.id(), stored -> Optional.of(step.apply(require(stored.orElse(null)))))
                         .orElseThrow();
-        return verify(
+        return secrets.open(verify(
                 sender,
                 roots.find(claimed.id()).orElse(null),
                 password,
                 !devices.isRecoveryCode(claimed.id().value(), code),
                 keeper,
-                stored -> stored);
+                stored -> stored));
+    }
+
+    /** Seals the hash that an earlier release has stored for a user. Its sessions go on. */
+    void seal(User user) throws RequestException {
+        Password known = user.password();
+        if (known != null && !secrets.seal(known).equals(known)) {
+            entities.note(
+                    user,
+                    stored ->
+                            stored.password() == null ? stored : stored.withPassword(secrets.seal(stored.password())));
+        }
+    }
+
+    void sealOfRoot(AccountId account) throws RequestException {
+        roots.change(account, stored -> stored.isEmpty() ? stored : Optional.of(secrets.seal(stored.get())));
     }
 
     /** Changes the stored password by compare-and-set, and returns the record that holds it. */
@@ -210,12 +230,12 @@ public final class Passwords {
                 }
                 return stored.tried(clock.millis());
             });
-            String hash = require(in.apply(tried)).hash();
+            String hash = secrets.open(require(in.apply(tried))).hash();
             if (SecretText.candidates(password).stream().noneMatch(one -> PasswordHash.matches(hash, one))) {
                 throw wrong("the password is wrong");
             }
             return keeper.note(stored -> {
-                if (!stored.hash().equals(hash)) {
+                if (!secrets.open(stored).hash().equals(hash)) {
                     throw wrong("the password was changed meanwhile");
                 }
                 return stored.used(clock.millis());

@@ -1,9 +1,11 @@
 package io.coffer.gateway.access.settings;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -44,12 +46,18 @@ public final class Profiles implements SwitchSource {
     private record Seen(Resolution resolution, long madeMillis, long askedMillis, long question) {}
 
     /** @param configured the switches in the configuration */
-    public Profiles(MetadataService metadata, BucketDocuments documents, Layer configured, InstantSource clock) {
-        this.stored = new StoredLayers(metadata);
+    public Profiles(
+            MetadataService metadata, BucketDocuments documents, Sealer sealer, Layer configured, InstantSource clock) {
+        this.stored = new StoredLayers(metadata, sealer);
         this.documents = documents;
         this.configured = configured;
         this.configuredSwitches = Switches.of(configured);
         this.clock = clock;
+    }
+
+    /** Seals the addresses of purge hooks that earlier releases have stored. */
+    public void sealHooks() throws RefusedException, RequestException {
+        stored.sealHooks();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.BuiltInProfiles;
 import io.coffer.gateway.core.switches.Layer;
@@ -18,6 +19,7 @@ import io.coffer.gateway.core.xml.OwnershipControls;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +33,9 @@ final class StoredLayers {
     private final MetadataService metadata;
     private final NamedTexts texts;
 
-    StoredLayers(MetadataService metadata) {
+    StoredLayers(MetadataService metadata, Sealer sealer) {
         this.metadata = metadata;
-        this.texts = new NamedTexts(metadata);
+        this.texts = new NamedTexts(metadata, sealer);
     }
 
     NamedTexts texts() {
@@ -107,6 +109,26 @@ final class StoredLayers {
 
     Catalog catalog() throws RequestException {
         return Catalog.ofLines(texts.read(CATALOG).value());
+    }
+
+    /** Seals the purge hooks in all layers that can have one. */
+    void sealHooks() throws RefusedException, RequestException {
+        texts.seal(CLUSTER);
+        for (Map.Entry<String, Catalog.Entry> profile : catalog().entries().entrySet()) {
+            for (int version = 1; version <= profile.getValue().version(); version++) {
+                texts.seal(nameOfProfile(profile.getKey(), version));
+            }
+        }
+        List<Tenant> tenants;
+        String after = "";
+        while (!(tenants = metadata.query(new IdentityQuery.ListTenants(after, IdentityQuery.MAX_PAGE))
+                        .tenants())
+                .isEmpty()) {
+            for (Tenant tenant : tenants) {
+                texts.seal(nameOf(tenant));
+            }
+            after = tenants.getLast().name();
+        }
     }
 
     /** Raises the catalog's revision. If somebody else raises it meanwhile, that does as well. */

@@ -3,6 +3,7 @@ package io.coffer.gateway.access.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.EntityKind;
@@ -53,7 +54,7 @@ abstract class IdentityFixture {
     long now = 1_700_000_000_000L;
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> this.now).upgraded();
+    final MemoryMetadata group = new MemoryMetadata(() -> this.now).upgradedTo(clusterVersion());
 
     final InstantSource clock = () -> Instant.ofEpochMilli(now);
     final SecretSealer sealer =
@@ -70,6 +71,10 @@ abstract class IdentityFixture {
     void createTenant() throws RequestException {
         here.tenants().create("Campus", "");
         here.tenants().move(lab.id(), "campus");
+    }
+
+    int clusterVersion() {
+        return KnownVersions.RELEASE_0_6;
     }
 
     final Identities gateway(SwitchSource limits) {

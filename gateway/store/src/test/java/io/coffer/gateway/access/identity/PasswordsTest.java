@@ -16,7 +16,7 @@ final class PasswordsTest extends IdentityFixture {
     @Test
     void triesAreCountedOverAllGatewaysAndComeBackWithTime() throws Exception {
         User ann = here.passwords().set(OPERATOR, user(lab, "ann"), "caf\u00e9 au lait", false);
-        assertThat(ann.toMessage().toString()).contains("$argon2id$").doesNotContain("au lait");
+        assertThat(ann.toMessage().toString()).contains("sealed:").doesNotContain("argon2id", "au lait");
         for (int i = 0; i < Passwords.FREE_TRIES; i++) {
             Identities gateway = i % 2 == 0 ? here : there;
             assertRefused(RequestError.ACCESS_DENIED, () -> gateway.passwords().verify(Party.of(lab), ann, "wrong"));

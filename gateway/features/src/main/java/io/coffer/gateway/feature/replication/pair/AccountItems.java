@@ -88,7 +88,11 @@ record AccountItems(MetadataService metadata, NamedFields values) implements Ite
                 .put("email", account.email())
                 .put("tenant", account.tenant())
                 .flag("disabled", !account.enabled())
-                .put(ROOT_PASSWORD, password.hasRemaining() ? EntityItems.describe(Password.fromBytes(password)) : "");
+                .put(
+                        ROOT_PASSWORD,
+                        password.hasRemaining()
+                                ? EntityItems.describe(values.secrets().open(Password.fromBytes(password)))
+                                : "");
     }
 
     private NamedValue<ByteBuffer, RequestException> password(String id) {
@@ -130,7 +134,7 @@ record AccountItems(MetadataService metadata, NamedFields values) implements Ite
             metadata.submit(new AccountCommand.SetAccountEnabled(account.id(), !wanted.has("disabled")));
         }
         if (change.touches(ROOT_PASSWORD)) {
-            Password password = EntityItems.password(wanted, null);
+            Password password = EntityItems.password(wanted, null, values.secrets());
             password(id).rewrite(_ -> password == null ? ByteBuffer.allocate(0) : password.toBytes());
         }
         if (change.touches("tenant") && !account.tenant().equals(wanted.get("tenant"))) {

@@ -23,6 +23,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Page;
 import io.coffer.gateway.store.metadata.Pages;
+import io.coffer.gateway.store.metadata.StoredSecrets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The users, groups, roles, managed policies or identity providers of all accounts. Each policy and each membership is a separate field. */
-record EntityItems(EntityKind kind, MetadataService metadata, InstantSource clock) implements ItemKind {
+record EntityItems(EntityKind kind, MetadataService metadata, StoredSecrets secrets, InstantSource clock)
+        implements ItemKind {
     static final String TRUST = "trust";
 
     private static final String TAG = "tag/";
@@ -93,7 +95,7 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
         return fields(find(id));
     }
 
-    private static @Nullable ItemFields fields(@Nullable Entity entity) {
+    private @Nullable ItemFields fields(@Nullable Entity entity) {
         if (entity == null) {
             return null;
         }
@@ -117,7 +119,7 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
                         .putAll(
                                 SSH_KEY,
                                 user.sshKeys().stream().collect(Collectors.toMap(SshKey::id, ItemFields::json)))
-                        .put("password", user.password() == null ? "" : describe(user.password()))
+                        .put("password", user.password() == null ? "" : describe(secrets.open(user.password())))
                         .put("origin", user.origin())
                         .put(
                                 "operator",
@@ -147,14 +149,15 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
     }
 
     /** @param known the password at this site, whose count of wrong tries is kept */
-    static @Nullable Password password(ItemFields fields, @Nullable Password known) {
+    static @Nullable Password password(ItemFields fields, @Nullable Password known, StoredSecrets secrets)
+            throws RequestException {
         if (!fields.has("password")) {
             return null;
         }
         Hashed wanted = fields.parse("password", Hashed.class);
-        return known != null && known.hash().equals(wanted.hash())
+        return known != null && secrets.open(known).hash().equals(wanted.hash())
                 ? known.withResetRequired(wanted.resetRequired())
-                : new Password(wanted.hash(), wanted.createdMillis(), wanted.resetRequired(), 0, 0, 0);
+                : secrets.seal(new Password(wanted.hash(), wanted.createdMillis(), wanted.resetRequired(), 0, 0, 0));
     }
 
     @Override
@@ -239,7 +242,7 @@ record EntityItems(EntityKind kind, MetadataService metadata, InstantSource cloc
                                 permissions,
                                 enabled,
                                 wanted.flagsUnder(GROUP),
-                                password(wanted, stored instanceof User user ? user.password() : null),
+                                password(wanted, stored instanceof User user ? user.password() : null, secrets),
                                 wanted.get("origin"),
                                 wanted.has("operator")
                                         ? OperatorRole.valueOf(wanted.get("operator"))

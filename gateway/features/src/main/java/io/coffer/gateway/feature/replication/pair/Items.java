@@ -6,6 +6,7 @@ import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.StoredSecrets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,9 @@ final class Items {
     }
 
     Items(Pairs.Parts parts) {
-        NamedFields values = new NamedFields(parts.metadata());
+        StoredSecrets secrets =
+                new StoredSecrets(parts.metadata(), parts.sealer().sealer());
+        NamedFields values = new NamedFields(parts.metadata(), secrets);
         buckets = new BucketItems(parts, values);
         rules = new RuleItems(parts.metadata(), parts.safeguards());
         List<ItemKind> all = new ArrayList<>(List.of(
@@ -39,7 +42,7 @@ final class Items {
                 new TenantItems(parts.metadata(), values),
                 new AccountItems(parts.metadata(), values)));
         Stream.of(EntityKind.POLICY, EntityKind.PROVIDER, EntityKind.GROUP, EntityKind.ROLE, EntityKind.USER)
-                .forEach(kind -> all.add(new EntityItems(kind, parts.metadata(), parts.clock())));
+                .forEach(kind -> all.add(new EntityItems(kind, parts.metadata(), secrets, parts.clock())));
         all.addAll(List.of(
                 new DeviceItems(parts.metadata(), parts.devices()),
                 new KeyItems(parts.metadata(), parts.sealer()),

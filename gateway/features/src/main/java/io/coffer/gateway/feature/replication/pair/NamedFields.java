@@ -5,18 +5,20 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.StoredSecrets;
 
 /** Reads and writes the fields that are stored as named values. An empty value stands for none. Thread-safe. */
-record NamedFields(MetadataService metadata) {
+record NamedFields(MetadataService metadata, StoredSecrets secrets) {
     String read(String name) throws RequestException {
-        return ItemFields.text(NamedValue.ofBytes(metadata, name).read().value());
+        return secrets.openLayer(
+                ItemFields.text(NamedValue.ofBytes(metadata, name).read().value()));
     }
 
     /** Returns whether the value has changed. */
     boolean write(String name, String value) throws RefusedException, RequestException {
         boolean differs = !read(name).equals(value);
         if (differs) {
-            NamedValue.ofBytes(metadata, name).rewrite(_ -> ItemFields.document(value));
+            NamedValue.ofBytes(metadata, name).rewrite(_ -> ItemFields.document(secrets.sealLayer(value)));
         }
         return differs;
     }

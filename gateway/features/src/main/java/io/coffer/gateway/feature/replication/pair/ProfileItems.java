@@ -50,7 +50,7 @@ record ProfileItems(NamedFields values) implements ItemKind {
             newest.merge(name.substring(0, Math.max(0, slash)), Integer.valueOf(name.substring(slash + 1)), Math::max);
             if (change.touches(VERSION + name)) {
                 NamedValue.ofBytes(values.metadata(), ValueNames.PROFILE + name)
-                        .rewrite(_ -> ItemFields.document(version.getValue()));
+                        .rewrite(_ -> ItemFields.document(values.secrets().sealLayer(version.getValue())));
             }
         }
         NamedValue.ofText(values.metadata(), ValueNames.PROFILES).rewrite(lines -> {

@@ -41,6 +41,7 @@ import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.StoredSecrets;
 import io.coffer.gateway.store.remote.RemoteClient;
 import io.coffer.gateway.store.remote.RemoteException;
 import io.coffer.gateway.store.remote.Remotes;
@@ -124,7 +125,11 @@ final class PairSite implements AutoCloseable, ObjectFlow {
                 principals,
                 sealer,
                 new Profiles(
-                        metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock),
+                        metadata,
+                        new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+                        sealer.sealer(),
+                        Layer.EMPTY,
+                        clock),
                 this,
                 safeguards,
                 devices,
@@ -356,5 +361,9 @@ final class PairSite implements AutoCloseable, ObjectFlow {
     @Override
     public void close() {
         group.close();
+    }
+
+    NamedFields values() {
+        return new NamedFields(metadata, new StoredSecrets(metadata, sealer.sealer()));
     }
 }

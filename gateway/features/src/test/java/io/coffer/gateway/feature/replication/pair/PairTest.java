@@ -29,6 +29,7 @@ import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.Tenant;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.core.sender.Identity;
@@ -40,6 +41,7 @@ import io.coffer.gateway.store.remote.RemoteClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,10 +108,11 @@ class PairTest {
         b.send();
         assertEqualSites();
 
-        NamedFields values = new NamedFields(b.metadata);
+        NamedFields values = b.values();
         values.write(ValueNames.PROFILE + "ours/1", "s3.sigv2=false\n");
         values.write(ValueNames.PROFILES, "ours 1\n");
-        values.writeLayer(ValueNames.TENANT_SWITCHES + "north/7", "s3.profile=ours\n");
+        values.writeLayer(
+                ValueNames.TENANT_SWITCHES + "north/7", "s3.profile=ours\ndelivery.purge-hook=https://cdn.test/k3y\n");
         values.write(ValueNames.ACCOUNT_SUSPENSION + ACME, "operator");
         b.buckets.set(
                 b.bucket("photos"), new BucketSetting.PublicAccess(new PublicAccessBlock(true, true, true, true)));
@@ -126,11 +129,18 @@ class PairTest {
         b.send();
 
         assertEqualSites();
-        assertThat(a.user("alice").password()).isEqualTo(new Password("hash", 1, false, 0, 0, 0));
+        Password arrived = Objects.requireNonNull(a.user("alice").password());
+        assertThat(arrived.hash()).startsWith("sealed:");
+        assertThat(a.values().secrets().open(arrived)).isEqualTo(new Password("hash", 1, false, 0, 0, 0));
         assertThat(a.masterKeys.named("alias/vault").arn()).isEqualTo(master.arn());
         assertThat(a.masterKeys.named("alias/vault").users().accounts()).containsExactly(a.root);
-        assertThat(new NamedFields(a.metadata).read(ValueNames.TENANT_SWITCHES + "north/7"))
-                .isEqualTo("s3.profile=ours\n");
+        assertThat(a.values().read(ValueNames.TENANT_SWITCHES + "north/7"))
+                .isEqualTo("s3.profile=ours\ndelivery.purge-hook=https://cdn.test/k3y\n");
+        assertThat(NamedValue.ofText(a.metadata, ValueNames.TENANT_SWITCHES + "north/7")
+                        .read()
+                        .value())
+                .contains("purge-hook=sealed:")
+                .doesNotContain("k3y");
         assertThat(a.bucket("photos").settings().encryption())
                 .isEqualTo(b.bucket("photos").settings().encryption());
         assertThat(a.document("photos", DocumentKind.CORS)).isEqualTo("<Cors>ü</Cors>");

@@ -127,7 +127,7 @@ class PairedSafeguardsTest {
         assertEqual();
         assertThat(b.safeguards.rule()).isEqualTo(STRICT);
         assertThat(alarms(b)).isEmpty();
-        assertThat(new NamedFields(b.metadata).read("pair-safeguards"))
+        assertThat(b.values().read("pair-safeguards"))
                 .isEqualTo("{\"alarms\":true,\"secondFactor\":true,\"approvals\":true,\"waitMillis\":86400000}");
     }
 
