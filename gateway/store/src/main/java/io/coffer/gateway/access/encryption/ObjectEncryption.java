@@ -126,10 +126,10 @@ public final class ObjectEncryption {
     }
 
     /**
-     * The encryption of a replica: the method of its original, or else the bucket's default.
+     * The encryption of a replica: the method of its original, or else the bucket's default. The bucket's managed key also replaces the store's key.
      *
      * @param original names its key as this cluster may know it
-     * @param keyRequired whether that key must exist; otherwise the bucket's default key or the built-in one stands in for it
+     * @param keyRequired whether the replica must get that key; otherwise the bucket's default key or the built-in one stands in for it
      * @param sender null for a replica from this cluster
      */
     public WriteEncryption ofReplica(
@@ -143,7 +143,7 @@ public final class ObjectEncryption {
             return new WriteEncryption(original, null, null, keys, random);
         }
         if (original.method() == Encryption.Method.STORE_KEY) {
-            return storeKey();
+            return !keyRequired && hasManagedDefault(bucket) ? ofOwnWrite(bucket) : storeKey();
         }
         MasterKey key;
         try {

@@ -156,7 +156,9 @@ public record CofferLink(OwnSite site, Bucket bucket, ReplicationDestination des
             headers.put(StorageClasses.HEADER, options.storageClass());
         }
         Encryption encryption = version.attributes().encryption();
+        boolean keyRequired = destination.bucket().isPaired();
         if (encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
+            keyRequired |= !options.kmsKey().isEmpty();
             String key =
                     options.kmsKey().isEmpty() ? site.encryption().portableName(encryption.key()) : options.kmsKey();
             if (destination.bucket().isPaired() && key.startsWith("arn:")) {
@@ -173,8 +175,7 @@ public record CofferLink(OwnSite site, Bucket bucket, ReplicationDestination des
                                 version.attributes().withHeaders(headers).withEncryption(encryption),
                                 provenance)
                         .toMessage())
-                .setKeyRequired(
-                        !options.kmsKey().isEmpty() || destination.bucket().isPaired())
+                .setKeyRequired(keyRequired)
                 .build();
     }
 
@@ -347,13 +348,15 @@ public record CofferLink(OwnSite site, Bucket bucket, ReplicationDestination des
                 ours, theirs.tags(), lock, site.metadata().dateClock().millis());
     }
 
-    /** The replica of an unencrypted version gets its bucket's default, so a replica here does not bind its own original. */
+    /** The replica of a version without a key of its own gets its bucket's default, so a replica here does not bind its own original. */
     private static boolean isEncryptionKept(ObjectVersion here, ObjectVersion there) {
         boolean cameFromThere =
                 here.provenance().isReplica() && !there.provenance().isReplica();
         Encryption original = (cameFromThere ? there : here).attributes().encryption();
         Encryption copy = (cameFromThere ? here : there).attributes().encryption();
-        return original == null || (copy != null && copy.method() == original.method());
+        return original == null
+                || (copy != null
+                        && (copy.method() == original.method() || original.method() == Encryption.Method.STORE_KEY));
     }
 
     private static Map<String, String> withoutClass(ObjectAttributes attributes) {
