@@ -77,7 +77,7 @@ public final class RackGateway {
                 new DegradedWrites(service),
                 clock,
                 simulation::random,
-                new ObjectWriter.Settings(INLINE_LIMIT, ChunkDescriptor.MAX_LENGTH, policy));
+                new ObjectWriter.Settings(INLINE_LIMIT, ChunkDescriptor.MAX_WRITTEN_LENGTH, policy));
     }
 
     public MetricSet metrics() {

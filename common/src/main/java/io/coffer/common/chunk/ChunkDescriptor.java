@@ -9,8 +9,11 @@ import io.coffer.common.cluster.ProtectionScheme;
  * @param extentLength bytes of the whole extent; equal to {@code length} for a whole copy
  */
 public record ChunkDescriptor(ChunkAddress address, ProtectionScheme scheme, long length, long extentLength) {
-    /** The longest chunk, in bytes: an extent's limit. */
-    public static final long MAX_LENGTH = 64L << 20;
+    /** The longest extent that a write makes, in bytes. */
+    public static final long MAX_WRITTEN_LENGTH = 64L << 20;
+
+    /** The longest chunk and extent, in bytes. From cluster version 9, the encrypted copy of a written extent adds its tags. */
+    public static final long MAX_LENGTH = MAX_WRITTEN_LENGTH + (16 << 10);
 
     public ChunkDescriptor {
         if (length < 0 || length > MAX_LENGTH || extentLength < length || extentLength > MAX_LENGTH) {

@@ -36,7 +36,7 @@ public record ExtentSlice(
         long plainLength,
         @Nullable Packing packing) {
     public ExtentSlice {
-        if (plainLength < 0 || plainLength > ChunkDescriptor.MAX_LENGTH) {
+        if (plainLength < 0 || plainLength > ChunkDescriptor.MAX_WRITTEN_LENGTH) {
             throw new IllegalArgumentException("a compressed extent of " + plainLength + " bytes");
         }
         long whole = plainLength == 0 ? extentLength : plainLength;

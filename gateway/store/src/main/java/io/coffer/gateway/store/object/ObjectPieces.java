@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Walks the runs of an object and gives their bytes piece by piece. It asks for more runs when it knows only some. Used by one thread. */
 final class ObjectPieces implements AutoCloseable {
     /** Disks are told of the extents that begin within so many bytes. These take room in their hosts' page caches. */
-    private static final long ANNOUNCED_BYTES = MemoryBudget.PROCESS.atMost(ChunkDescriptor.MAX_LENGTH);
+    private static final long ANNOUNCED_BYTES = MemoryBudget.PROCESS.atMost(ChunkDescriptor.MAX_WRITTEN_LENGTH);
 
     private static final int ANNOUNCED_RUNS = 8;
 

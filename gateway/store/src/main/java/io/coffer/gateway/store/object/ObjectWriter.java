@@ -59,7 +59,7 @@ public final class ObjectWriter {
      */
     public record Settings(int inlineLimit, long extentLimit, String defaultPolicy) {
         public Settings {
-            if (extentLimit < 1 || extentLimit > ChunkDescriptor.MAX_LENGTH) {
+            if (extentLimit < 1 || extentLimit > ChunkDescriptor.MAX_WRITTEN_LENGTH) {
                 throw new IllegalArgumentException("extent limit out of range: " + extentLimit);
             }
         }

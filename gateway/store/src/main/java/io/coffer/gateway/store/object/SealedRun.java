@@ -35,8 +35,8 @@ public record SealedRun(Seal seal, int storedLength, long plainLength, long offs
         try {
             return DataSeal.of(seal).wrapper().isCustomer()
                     && storedLength > 0
-                    && storedLength <= ChunkDescriptor.MAX_LENGTH
-                    && whole <= ChunkDescriptor.MAX_LENGTH
+                    && storedLength <= ChunkDescriptor.MAX_WRITTEN_LENGTH
+                    && whole <= ChunkDescriptor.MAX_WRITTEN_LENGTH
                     && offset >= 0
                     && length > 0
                     && offset <= whole - length;
