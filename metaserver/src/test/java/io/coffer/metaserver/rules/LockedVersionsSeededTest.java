@@ -49,6 +49,7 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.PlaintextCommand;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.rewrite.RunReplacement;
@@ -339,6 +340,9 @@ class LockedVersionsSeededTest {
                 }));
         all.put(RenewSeals.class, this::anyRenewal);
         all.put(RewriteCommand.ReplaceRuns.class, this::anyRewrite);
+        RandomRecords.leaves(PlaintextCommand.class)
+                .forEach(type ->
+                        all.put(type, () -> PlaintextCommands.at(type, key(), anyRewrite(), seal(SEALED_WITH))));
         all.put(RewriteCommand.QueueRevisit.class, () -> new RewriteCommand.QueueRevisit(BUCKET, key()));
         all.put(
                 RewriteCommand.FinishRevisit.class,

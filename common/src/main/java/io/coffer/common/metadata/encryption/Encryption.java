@@ -3,6 +3,7 @@ package io.coffer.common.metadata.encryption;
 import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,11 @@ public record Encryption(Method method, String key, String context, boolean buck
      */
     public static boolean mayShare(@Nullable Encryption one, @Nullable Encryption other) {
         return one == null || other == null ? one == null && other == null : one.isReadableAs(other);
+    }
+
+    /** Whether one version can have the bytes of both from cluster version 9 on. A version without encryption may have runs of SSE-S3. */
+    public static boolean mayJoin(@Nullable Encryption one, @Nullable Encryption other) {
+        return mayShare(Objects.requireNonNullElse(one, STORE_KEY), Objects.requireNonNullElse(other, STORE_KEY));
     }
 
     private boolean isReadableAs(Encryption other) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the sequence of the version; 0 for an upload
  * @param storageClass the id of the defined class of the version or upload; 0 if it has none
  * @param lock that of the version or upload; null unless it is active and binds the bytes. A recovery window adds a legal hold
+ * @param plaintext whether the run is not encrypted, although its group has begun to encrypt all runs
  */
 public record FoundRun(
         ByteBuffer position,
@@ -28,7 +29,8 @@ public record FoundRun(
         long packLiveBytes,
         long version,
         long storageClass,
-        @Nullable VersionLock lock) {
+        @Nullable VersionLock lock,
+        boolean plaintext) {
     public FoundRun {
         position = position.asReadOnlyBuffer();
     }

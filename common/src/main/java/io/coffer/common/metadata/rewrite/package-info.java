@@ -1,5 +1,5 @@
 /**
- * The commands, queries and replies that move stored bytes into new extents, for conversions and packing.
+ * The commands, queries and replies that move stored bytes into new extents, for conversions, packing and the encryption of old objects.
  *
  * <p>May use: protobuf.
  */

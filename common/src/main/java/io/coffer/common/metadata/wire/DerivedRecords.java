@@ -30,6 +30,8 @@ import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.recovery.WindowQuery;
 import io.coffer.common.metadata.replica.ReplicaCommand;
 import io.coffer.common.metadata.rewrite.ConversionCommand;
+import io.coffer.common.metadata.rewrite.PlaintextCommand;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.search.SearchQuery;
 import io.coffer.common.metadata.split.LayoutCommand;
@@ -70,6 +72,8 @@ final class DerivedRecords {
             NodeCommand.class,
             ObjectCommand.class,
             PartitionCommand.class,
+            PlaintextCommand.class,
+            PlaintextQuery.class,
             ProtectionCommand.class,
             QuotaCommand.class,
             QuotaQuery.class,

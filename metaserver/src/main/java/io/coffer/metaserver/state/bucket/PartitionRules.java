@@ -20,6 +20,7 @@ import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.change.BucketLog;
 import io.coffer.metaserver.state.change.ChangeRules;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.quota.AllowanceRules;
@@ -98,7 +99,8 @@ public final class PartitionRules {
     }
 
     /** Raises the version of a bucket group. From version 7 on, its allowances also count the entries that it has already. */
-    public static Reply raiseVersion(Transaction tx, int version) {
+    public static Reply raiseVersion(Transaction tx, Stamp stamp, int version) {
+        boolean mayHavePlaintext = ClusterVersionRules.isOfEarlierRelease(tx);
         boolean counted = ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4);
         Reply reply = ClusterVersionRules.raise(tx, version);
         if (!counted && version >= KnownVersions.RELEASE_0_4) {
@@ -110,7 +112,19 @@ public final class PartitionRules {
                 }
             }
         }
+        if (mayHavePlaintext && version >= KnownVersions.RELEASE_0_6) {
+            queuePlaintext(tx, stamp);
+        }
         return reply;
+    }
+
+    private static void queuePlaintext(Transaction tx, Stamp stamp) {
+        PlaintextRows.begin(tx, stamp);
+        for (StoredPartition stored : tx.all(BucketRows.PARTITIONS, new byte[0])) {
+            if (!stored.gone() && Usage.of(tx, stored.partition().id()).rows() > 0) {
+                PlaintextRows.queue(tx, stamp, stored.bucket(), "");
+            }
+        }
     }
 
     private static void takeSettings(

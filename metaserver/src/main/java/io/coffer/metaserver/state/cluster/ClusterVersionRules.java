@@ -32,6 +32,12 @@ public final class ClusterVersionRules {
         return format(tx).version() >= version;
     }
 
+    /** Whether the group has served below cluster version 9, and has not reached it yet. A new group has the first version until it is told that of the cluster. */
+    public static boolean isOfEarlierRelease(Reader tx) {
+        int version = format(tx).version();
+        return version > KnownVersions.FIRST && version < KnownVersions.RELEASE_0_6;
+    }
+
     private static GroupFormat format(Reader tx) {
         GroupFormat format = tx.get(Tables.FORMAT, Tables.FORMAT_ROW);
         if (format == null) {

@@ -20,6 +20,7 @@ import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +110,7 @@ final class AppendRules {
             StoredVersion current,
             Content.Runs added)
             throws RefusedException {
-        requireFitting(c, current);
+        requireFitting(tx, c, current);
         AppendObject.Gathered gathered = c.gathered();
         Content copy = null;
         if (gathered == null) {
@@ -129,6 +130,9 @@ final class AppendRules {
         ObjectAttributes kept = ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6)
                 ? current.attributes().forOtherBytes()
                 : current.attributes();
+        if (c.attributes().encryption() == null) {
+            kept = kept.withEncryption(null);
+        }
         return new StoredVersion(
                 versions.nextSequence(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
@@ -144,7 +148,7 @@ final class AppendRules {
                         : ChainRules.join(scope, copy, added, parts));
     }
 
-    private static void requireFitting(AppendObject c, StoredVersion current) throws RefusedException {
+    private static void requireFitting(Transaction tx, AppendObject c, StoredVersion current) throws RefusedException {
         if (!c.attributes().userMetadata().isEmpty()) {
             throw new RefusedException(
                     Refusal.INVALID_APPEND,
@@ -152,7 +156,7 @@ final class AppendRules {
         }
         Encryption from = current.attributes().encryption();
         Encryption to = c.attributes().encryption();
-        if (!Encryption.mayShare(from, to)) {
+        if (!PlaintextRows.mayJoin(tx, from, to)) {
             throw new RefusedException(
                     Refusal.INVALID_APPEND, "The object is encrypted in another way than what is to be appended.");
         }

@@ -15,6 +15,8 @@ import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
+import io.coffer.metaserver.state.content.PlaintextRows;
+import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ final class ComposeRules {
         for (ComposeSource source : c.sources()) {
             StoredVersion found = find(scope, source);
             AppendRules.refuseManifest(tx, found);
-            sum.add(source, found, ChainRules.parts(found), c.attributes().encryption());
+            sum.add(tx, source, found, ChainRules.parts(found), c.attributes().encryption());
             Revisits.noteMove(scope, source.key(), c.key());
         }
         return add(scope, c, sum, () -> ChainRules.compose(scope, sum.sources, sum.parts));
@@ -63,7 +65,7 @@ final class ComposeRules {
                 sum.size,
                 0,
                 sum.checksum,
-                LockRules.ofNew(scope, c.attributes()),
+                LockRules.ofNew(scope, sum.mayHavePlaintext() ? c.attributes().withEncryption(null) : c.attributes()),
                 content.make()));
         versions.add(version, ObjectChange.Kind.OBJECT_COPIED);
         return new CompleteReply(
@@ -95,12 +97,17 @@ final class ComposeRules {
         @Nullable
         StoredChecksum checksum;
 
-        void add(ComposeSource named, StoredVersion source, int sourceParts, @Nullable Encryption encryption)
+        void add(
+                Reader reader,
+                ComposeSource named,
+                StoredVersion source,
+                int sourceParts,
+                @Nullable Encryption encryption)
                 throws RefusedException {
             if (!named.etag().isEmpty() && !named.etag().equals(source.etag())) {
                 throw new RefusedException(Refusal.SOURCE_CONDITION_FAILED, named.key());
             }
-            if (!Encryption.mayShare(source.attributes().encryption(), encryption)) {
+            if (!PlaintextRows.mayJoin(reader, source.attributes().encryption(), encryption)) {
                 throw new RefusedException(
                         Refusal.INVALID_APPEND, "An object is encrypted in another way than what is to be composed.");
             }
@@ -120,6 +127,10 @@ final class ComposeRules {
             }
             sources.add(source);
             etags.add(source.etag());
+        }
+
+        boolean mayHavePlaintext() {
+            return sources.stream().anyMatch(source -> source.attributes().encryption() == null);
         }
     }
 }

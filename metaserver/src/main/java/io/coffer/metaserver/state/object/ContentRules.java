@@ -19,6 +19,7 @@ import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.Forwards;
+import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.content.RestoredCopies;
@@ -101,7 +102,7 @@ public final class ContentRules {
         return new Content.Runs(List.of(putInline(scope, new DataRun.InlineRun(bytes, 0, (int) size, inline.seal()))));
     }
 
-    private static StoredRun putInline(PartitionScope scope, DataRun.InlineRun run) {
+    public static StoredRun putInline(PartitionScope scope, DataRun.InlineRun run) {
         long id = scope.stamp().tick();
         ByteBuffer bytes = run.bytes();
         scope.tx().put(ContentRows.INLINE, Keys.number(id), bytes);
@@ -347,6 +348,7 @@ public final class ContentRules {
         if (extent.volume().isTier()) {
             TierRows.countExtent(tx, extent, -1, 1);
             RestoredCopies.drop(tx, id, nowMillis);
+            PlaintextRows.releaseRemote(tx, id, extent.length());
         }
         if (stored.standsInFor() != null && id.equals(stored.extent())) {
             StandInQueue.remove(tx, id);

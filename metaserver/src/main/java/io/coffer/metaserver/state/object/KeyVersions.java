@@ -17,6 +17,7 @@ import io.coffer.metaserver.state.change.BucketLog;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.LockQueue;
 import io.coffer.metaserver.state.content.MoveQueue;
+import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -185,6 +186,7 @@ public final class KeyVersions {
         } else {
             putOther(arrive(version));
             Revisits.noteVersion(scope, key, version.attributes());
+            notePlaintext(version);
             noteLock(version);
             scope.count(key, usage -> usage.plusVersion(version.deleteMarker(), version.size(), 1));
             log(kind, version);
@@ -231,6 +233,7 @@ public final class KeyVersions {
             moveToOthers(current);
         }
         SealFences.moved(tx, version.content());
+        notePlaintext(version);
         Revisits.noteVersion(scope, key, version.attributes());
         if (version.deleteMarker()) {
             putOther(arrive(version));
@@ -244,6 +247,13 @@ public final class KeyVersions {
             scope.count(key, usage -> usage.plusObject(version.size(), 1));
         }
         log(kind, version);
+    }
+
+    /** Notes a version in a row that the search for plaintext may have passed. */
+    void notePlaintext(StoredVersion version) {
+        if (version.mayHavePlaintext()) {
+            PlaintextRows.queue(tx, scope.stamp(), scope.bucket(), key);
+        }
     }
 
     private void log(ObjectChange.Kind kind, StoredVersion version) {
@@ -438,6 +448,7 @@ public final class KeyVersions {
         deleteOther(newest);
         SealFences.moved(tx, newest.content());
         Revisits.noteMove(scope, key, key);
+        notePlaintext(newest);
         // A walk through the runs of the key may have passed this row.
         noteLock(newest);
         tx.put(ObjectRows.OBJECTS, reader.objectRow(), newest);

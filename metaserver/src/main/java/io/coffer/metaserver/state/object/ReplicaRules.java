@@ -121,7 +121,7 @@ public final class ReplicaRules {
         } else if (c.payload() == null) {
             ReplicaMerge.merge(scope, versions, own, given, c.keepsHolds());
         } else if (own.provenance().absent() && given.provenance().source() == Provenance.Source.ADOPTION) {
-            versions.store(new StoredVersion(
+            StoredVersion filled = new StoredVersion(
                     own.sequence(),
                     own.nullVersion(),
                     false,
@@ -133,7 +133,9 @@ public final class ReplicaRules {
                     own.attributes().withEncryption(given.attributes().encryption()),
                     content(scope, c),
                     own.provenance().withAbsent(false),
-                    own.mark()));
+                    own.mark());
+            versions.store(filled);
+            versions.notePlaintext(filled);
             Revisits.noteVersion(scope, given.key(), own.attributes());
         } else {
             throw new RefusedException(Refusal.PRECONDITION_FAILED);

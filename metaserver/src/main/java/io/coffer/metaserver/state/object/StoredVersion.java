@@ -120,6 +120,11 @@ public record StoredVersion(
         return content;
     }
 
+    /** Whether it has bytes in this store, and no encryption. Some or all of its runs may be sealed nevertheless. */
+    public boolean mayHavePlaintext() {
+        return attributes.encryption() == null && !deleteMarker && !provenance.absent();
+    }
+
     public static StoredVersion deleteMarker(long sequence, boolean nullVersion, AccountId owner) {
         return new StoredVersion(
                 sequence, nullVersion, true, owner, "", 0, 0, null, ObjectAttributes.EMPTY, Content.EMPTY);

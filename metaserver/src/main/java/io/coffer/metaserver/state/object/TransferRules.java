@@ -111,6 +111,7 @@ public final class TransferRules {
                 throw new RefusedException(Refusal.SOURCE_CHANGED);
             }
             sum.add(
+                    tx,
                     named,
                     described(given),
                     Math.max(given.pieces(), given.parts()),

@@ -1,16 +1,19 @@
 package io.coffer.metaserver.state.rewrite;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.identity.CountReply;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.rewrite.ListRevisits;
+import io.coffer.common.metadata.rewrite.PlaintextCommand;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.rewrite.RevisitsReply;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
@@ -19,11 +22,14 @@ import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.PartLayout;
+import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.RewriteRows;
+import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
@@ -37,13 +43,15 @@ import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Transaction;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Applies the {@link RewriteCommand}s. Nothing of a version or part changes except the place of its bytes. */
+/** Applies the {@link RewriteCommand}s. Nothing of a version or part changes except the place of its bytes, and the seal of plaintext. */
 public final class RewriteRules {
     private final PartitionScope scope;
     private final Transaction tx;
@@ -123,43 +131,42 @@ public final class RewriteRules {
         }
     }
 
-    private void replace(RunReplacement replacement) throws RefusedException {
-        RunPosition at = RunPosition.decode(replacement.position());
-        if (!Keys.startsWith(at.rowKey(), at.inSection(Keys.bucket(scope.bucket())))) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "a position in another bucket");
+    /** Applies {@link PlaintextCommand.EncryptInline}. The bytes stay in the metadata, so no lock hinders it. */
+    static Reply encryptInline(PartitionScope scope, List<PlaintextCommand.SealedInline> runs) throws RefusedException {
+        RewriteRules rules = new RewriteRules(scope, false);
+        for (PlaintextCommand.SealedInline inline : runs) {
+            SealFences.admit(scope.tx(), inline.seal());
+            rules.change(
+                    RunPosition.decodeIn(scope, inline.position()),
+                    new Change(
+                            inline.fingerprint(),
+                            attributes -> attributes.encryption() == null,
+                            (run, _) -> rules.seal(run, inline)));
         }
-        scope.checkKey(at.key());
-        boolean moved = (isNew || RunMoves.inUse(tx, replacement.successor()) != null)
-                && (at.section() == RunPosition.Section.UPLOADS
-                        ? replaceInUpload(at, replacement)
-                        : replaceInVersion(at, replacement));
+        return new CountReply(rules.moves.finish());
+    }
+
+    private StoredRun seal(StoredRun run, PlaintextCommand.SealedInline inline) throws RefusedException {
+        if (!(run instanceof StoredRun.InlineRow row)
+                || !row.seal().isNone()
+                || inline.seal().wrapper() == null
+                || inline.sealed().remaining() != SealedLayout.sealedLength(row.size())) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not the encrypted form of an inline run");
+        }
+        moves.release(run);
+        return ContentRules.putInline(scope, new DataRun.InlineRun(inline.sealed(), 0, row.size(), inline.seal()));
+    }
+
+    private void replace(RunReplacement replacement) throws RefusedException {
+        RunPosition at = RunPosition.decodeIn(scope, replacement.position());
+        Change change = new Change(
+                replacement.fingerprint(),
+                attributes -> mayMove(attributes, replacement),
+                (run, stored) -> move(at.key(), run, stored, replacement.successor()));
+        boolean moved = (isNew || RunMoves.inUse(tx, replacement.successor()) != null) && change(at, change);
         if (!moved) {
             Revisits.noteMove(scope, at.key(), at.key());
         }
-    }
-
-    private boolean replaceInUpload(RunPosition at, RunReplacement replacement) throws RefusedException {
-        // The parts of an upload that was completed may be shared.
-        StoredUpload upload = tx.get(UploadRows.UPLOADS, at.rowKey());
-        return upload != null
-                && mayMove(upload.attributes(), replacement)
-                && replaceInPart(
-                        ContentRows.part(UploadRows.uploadId(at.rowKey()), at.part()), at.offset(), replacement);
-    }
-
-    private boolean replaceInVersion(RunPosition at, RunReplacement replacement) throws RefusedException {
-        StoredVersion version = tx.get(at.versions(), at.rowKey());
-        return version != null
-                && mayMove(version.attributes(), replacement)
-                && at.offset() >= 0
-                && at.offset() < version.size()
-                && replaceIn(
-                        version.content(),
-                        at.offset(),
-                        at.key(),
-                        other -> isPlacedAlike(other.attributes(), version.attributes()),
-                        replacement,
-                        content -> tx.put(at.versions(), at.rowKey(), version.withContent(content)));
     }
 
     /** The sender may not know yet that a version has left the class of a remote tier, or has been locked. */
@@ -167,6 +174,77 @@ public final class RewriteRules {
         VolumeId to = replacement.successor().volume();
         return (!to.isTier() || ClassMark.of(attributes).id() == to.value())
                 && (replacement.takesLocked() || !isLocked(attributes));
+    }
+
+    private @Nullable StoredRun move(String key, StoredRun run, DataRun stored, ExtentSlice successor)
+            throws RefusedException {
+        boolean encrypts = run instanceof StoredRun.InExtent(ExtentSlice slice)
+                && slice.seal().isNone()
+                && successor.extentLength() == slice.encryptedLength()
+                && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6);
+        if ((successor.extentLength() != stored.length() && !encrypts)
+                || (stored instanceof DataRun.ExtentRun(ExtentSlice before) && before.origin() != successor.origin())) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "extent " + successor.extent() + " has other bytes");
+        }
+        if (stored instanceof DataRun.ExtentRun(ExtentSlice before)) {
+            // A backup that already knows the successor finds it only by this row.
+            if (!isNew && !successor.equals(RewriteRows.successor(tx, before))) {
+                return null;
+            }
+            if (isNew && ContentRules.requireExtent(tx, before.extent()).references() > 1) {
+                RewriteRows.putSuccessor(tx, before, successor);
+            }
+            // The search for plaintext leaves the runs in tiers behind.
+            if (before.volume().isTier() && run.seal().isNone()) {
+                PlaintextRows.queue(tx, scope.stamp(), scope.bucket(), key);
+            }
+        }
+        if (successor.packing() == null) {
+            RewriteRows.countExtent(tx, scope.bucket(), successor);
+        }
+        return moves.move(run, successor, scope.bucket());
+    }
+
+    /**
+     * A change of one run.
+     *
+     * @param fingerprint identifies the stored bytes that the run must still refer to
+     * @param isAllowed is asked about the attributes of the run's version or upload
+     */
+    private record Change(ByteBuffer fingerprint, Predicate<ObjectAttributes> isAllowed, Successor successor) {}
+
+    @FunctionalInterface
+    private interface Successor {
+        /** Returns the run that takes the place of this one; null if it stays. */
+        @Nullable
+        StoredRun of(StoredRun run, DataRun stored) throws RefusedException;
+    }
+
+    private boolean change(RunPosition at, Change change) throws RefusedException {
+        return at.section() == RunPosition.Section.UPLOADS ? replaceInUpload(at, change) : replaceInVersion(at, change);
+    }
+
+    private boolean replaceInUpload(RunPosition at, Change change) throws RefusedException {
+        // The parts of an upload that was completed may be shared.
+        StoredUpload upload = tx.get(UploadRows.UPLOADS, at.rowKey());
+        return upload != null
+                && change.isAllowed().test(upload.attributes())
+                && replaceInPart(ContentRows.part(UploadRows.uploadId(at.rowKey()), at.part()), at.offset(), change);
+    }
+
+    private boolean replaceInVersion(RunPosition at, Change change) throws RefusedException {
+        StoredVersion version = tx.get(at.versions(), at.rowKey());
+        return version != null
+                && change.isAllowed().test(version.attributes())
+                && at.offset() >= 0
+                && at.offset() < version.size()
+                && replaceIn(
+                        version.content(),
+                        at.offset(),
+                        at.key(),
+                        other -> isPlacedAlike(other.attributes(), version.attributes()),
+                        change,
+                        content -> tx.put(at.versions(), at.rowKey(), version.withContent(content)));
     }
 
     private boolean isLocked(ObjectAttributes attributes) {
@@ -188,20 +266,19 @@ public final class RewriteRules {
             long offset,
             String key,
             Predicate<StoredVersion> movesAlong,
-            RunReplacement replacement,
+            Change change,
             Consumer<Content> store)
             throws RefusedException {
         switch (content) {
             case Content.Runs runs -> {
-                return replaceInRuns(runs, offset, replacement, store::accept);
+                return replaceInRuns(runs, offset, change, store::accept);
             }
             case Content.Assembly shared -> {
                 Content.Assembly own = privateContent.of(shared, key);
                 store.accept(own);
                 PartLayout.Placed part =
                         ContentReader.assembly(tx, own.upload()).layout().at(offset);
-                return replaceInPart(
-                        ContentRows.part(own.upload(), part.number()), offset - part.offset(), replacement);
+                return replaceInPart(ContentRows.part(own.upload(), part.number()), offset - part.offset(), change);
             }
             case Content.Chain shared -> {
                 long chain = privateContent.of(shared, key, movesAlong).id();
@@ -217,24 +294,20 @@ public final class RewriteRules {
                         offset - piece.offset(),
                         key,
                         movesAlong,
-                        replacement,
+                        change,
                         now -> tx.put(ContentRows.PIECES, row, piece.withContent(now)));
             }
         }
     }
 
-    private boolean replaceInPart(byte[] row, long offset, RunReplacement replacement) throws RefusedException {
+    private boolean replaceInPart(byte[] row, long offset, Change change) throws RefusedException {
         StoredPart part = tx.get(ContentRows.PARTS, row);
         return part != null
                 && replaceInRuns(
-                        part.content(),
-                        offset,
-                        replacement,
-                        now -> tx.put(ContentRows.PARTS, row, part.withContent(now)));
+                        part.content(), offset, change, now -> tx.put(ContentRows.PARTS, row, part.withContent(now)));
     }
 
-    private boolean replaceInRuns(
-            Content.Runs content, long offset, RunReplacement replacement, Consumer<Content.Runs> store)
+    private boolean replaceInRuns(Content.Runs content, long offset, Change change, Consumer<Content.Runs> store)
             throws RefusedException {
         List<StoredRun> runs = new ArrayList<>(content.runs());
         int index = 0;
@@ -242,27 +315,14 @@ public final class RewriteRules {
             start += runs.get(index).length();
         }
         DataRun stored = index == runs.size() ? null : RunMoves.stored(tx, runs.get(index));
-        if (stored == null || !RunReplacement.fingerprint(stored).equals(replacement.fingerprint())) {
+        if (stored == null || !RunReplacement.fingerprint(stored).equals(change.fingerprint())) {
             return false;
         }
-        ExtentSlice successor = replacement.successor();
-        if (successor.extentLength() != stored.length()
-                || (stored instanceof DataRun.ExtentRun(ExtentSlice before) && before.origin() != successor.origin())) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "extent " + successor.extent() + " has other bytes");
+        StoredRun successor = change.successor().of(runs.get(index), stored);
+        if (successor == null) {
+            return false;
         }
-        if (stored instanceof DataRun.ExtentRun(ExtentSlice before)) {
-            // A backup that already knows the successor finds it only by this row.
-            if (!isNew && !successor.equals(RewriteRows.successor(tx, before))) {
-                return false;
-            }
-            if (isNew && ContentRules.requireExtent(tx, before.extent()).references() > 1) {
-                RewriteRows.putSuccessor(tx, before, successor);
-            }
-        }
-        if (successor.packing() == null) {
-            RewriteRows.countExtent(tx, scope.bucket(), successor);
-        }
-        runs.set(index, moves.move(runs.get(index), successor, scope.bucket()));
+        runs.set(index, successor);
         store.accept(new Content.Runs(runs));
         return true;
     }

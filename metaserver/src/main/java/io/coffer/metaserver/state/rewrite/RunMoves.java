@@ -89,6 +89,11 @@ public final class RunMoves {
                 });
     }
 
+    /** Notes a run that the caller has replaced by one with its own copy of the bytes. */
+    void release(StoredRun run) {
+        replaced.add(run);
+    }
+
     /** Queues the release of the former places, and returns the number of runs that have moved. */
     public int finish() {
         if (!replaced.isEmpty()) {

@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.rewrite;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.object.HistoryRows;
 import io.coffer.metaserver.state.object.ObjectRows;
 import io.coffer.metaserver.state.object.StoredVersion;
@@ -45,6 +46,16 @@ record RunPosition(Section section, ByteBuffer row, int part, long offset) {
                 bytes.slice(HEAD_BYTES, bytes.limit() - HEAD_BYTES),
                 bytes.getInt(),
                 bytes.getLong());
+    }
+
+    /** Decodes the position of a row in the scope's partition. */
+    static RunPosition decodeIn(PartitionScope scope, ByteBuffer encoded) throws RefusedException {
+        RunPosition at = decode(encoded);
+        if (!Keys.startsWith(at.rowKey(), at.inSection(Keys.bucket(scope.bucket())))) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "a position in another bucket");
+        }
+        scope.checkKey(at.key());
+        return at;
     }
 
     @SuppressWarnings("EnumOrdinal") // The order of the sections is part of the format.

@@ -11,8 +11,10 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundPlaintext;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
@@ -23,6 +25,7 @@ import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.PartLayout;
+import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.RewriteRows;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
@@ -45,7 +48,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Answers {@link FindRuns}. */
+/** Answers {@link FindRuns} and {@link PlaintextQuery.FindPlaintext}. */
 public final class RunWalk {
     /** The rows and runs that one page passes: some ten milliseconds. */
     private static final int MAX_STEPS = 5000;
@@ -60,7 +63,13 @@ public final class RunWalk {
     /** It is not later than that of the next command, so no run is shown as unlocked that the rules take for locked. */
     private final long lockMillis;
 
+    private final boolean tracksPlaintext;
+    private final boolean onlyPlaintext;
     private final List<FoundRun> found = new ArrayList<>();
+
+    /** The rows that a search for plaintext has passed, and that may have some. */
+    private final List<ByteBuffer> unencrypted = new ArrayList<>();
+
     private int steps;
     private long scannedBytes;
     private long extentBytes;
@@ -75,10 +84,12 @@ public final class RunWalk {
     /** Set when the page is full. */
     private @Nullable RunPosition next;
 
-    private RunWalk(Reader reader, FindRuns query, StoredPartition partition) {
+    private RunWalk(Reader reader, FindRuns query, boolean onlyPlaintext) throws RefusedException {
         this.reader = reader;
         this.query = query;
-        this.partition = partition;
+        this.partition = Partitions.requireOpenOrClosed(reader, query.partition());
+        this.tracksPlaintext = PlaintextRows.isTracked(reader);
+        this.onlyPlaintext = onlyPlaintext;
         this.lockMillis = Stamp.after(reader).lockMillis();
     }
 
@@ -86,13 +97,18 @@ public final class RunWalk {
         if (q.limit() < 0 || q.limit() > Query.MAX_PAGE) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a page of " + q.limit());
         }
-        RunWalk walk = new RunWalk(reader, q, Partitions.requireOpenOrClosed(reader, q.partition()));
-        ByteBuffer next = q.limit() == 0 ? q.position() : walk.from(RunPosition.decode(q.position()));
-        return new FoundRuns(
-                walk.found,
-                next,
-                walk.scannedBytes,
-                RewriteRows.changes(reader, q.partition().bucket()));
+        return new RunWalk(reader, q, false).page();
+    }
+
+    static Reply plaintext(Reader reader, PlaintextQuery.FindPlaintext q) throws RefusedException {
+        RunWalk walk = new RunWalk(
+                reader, new FindRuns(q.partition(), q.key(), q.position(), Long.MAX_VALUE, true, Query.MAX_PAGE), true);
+        return new FoundPlaintext(walk.page(), walk.unencrypted);
+    }
+
+    private FoundRuns page() throws RefusedException {
+        ByteBuffer following = query.limit() == 0 ? query.position() : from(RunPosition.decode(query.position()));
+        return new FoundRuns(found, following, scannedBytes, RewriteRows.changes(reader, partition.bucket()));
     }
 
     /** Returns the position of the next page. */
@@ -122,7 +138,7 @@ public final class RunWalk {
             return ByteBuffer.allocate(0);
         }
         // The runs of a section must be replaced before the next section is read, because they may move there.
-        return found.isEmpty()
+        return found.isEmpty() && unencrypted.isEmpty()
                 ? from(RunPosition.startOf(following))
                 : RunPosition.startOf(following).encode();
     }
@@ -153,6 +169,7 @@ public final class RunWalk {
         if (next == null
                 && (++steps > MAX_STEPS
                         || found.size() == query.limit()
+                        || unencrypted.size() == Query.MAX_PAGE
                         || extentBytes >= MAX_EXTENT_BYTES
                         || inlineBytes >= StateLimits.MAX_INLINE_BYTES)) {
             next = at;
@@ -169,8 +186,13 @@ public final class RunWalk {
         sequence = version.sequence();
         enter(version.attributes());
         long before = scannedBytes;
-        if (from.offset() < version.size()) {
-            add(version.content(), 0, from, version.modifiedMillis());
+        if (onlyPlaintext && !version.mayHavePlaintext()) {
+            scannedBytes += version.size();
+        } else {
+            if (from.offset() < version.size()) {
+                add(version.content(), 0, from, version.modifiedMillis());
+            }
+            endRow(from);
         }
         // The progress is compared with the usage, in which these bytes count for another version.
         if (version.mark().handedOn()) {
@@ -179,6 +201,10 @@ public final class RunWalk {
     }
 
     private void addUpload(RunPosition from, StoredUpload stored) {
+        if (onlyPlaintext && stored.attributes().encryption() != null) {
+            scannedBytes += stored.bytes();
+            return;
+        }
         sequence = 0;
         enter(stored.attributes());
         UploadId upload = UploadRows.uploadId(from.rowKey());
@@ -188,6 +214,13 @@ public final class RunWalk {
                 StoredPart part = parts.value();
                 add(part.content(), 0, number == from.part() ? from : from.at(number, 0), part.modifiedMillis());
             }
+        }
+        endRow(from);
+    }
+
+    private void endRow(RunPosition at) {
+        if (onlyPlaintext && next == null) {
+            unencrypted.add(at.encode());
         }
     }
 
@@ -240,6 +273,13 @@ public final class RunWalk {
                 : !query.withInline()) {
             return;
         }
+        boolean isPlaintext = tracksPlaintext && run.seal().isNone();
+        if (onlyPlaintext
+                && (!isPlaintext
+                        || (run instanceof StoredRun.InExtent(ExtentSlice slice)
+                                && slice.volume().isTier()))) {
+            return;
+        }
         DataRun stored = RunMoves.stored(reader, run);
         ExtentSlice successor = null;
         long liveBytes = 0;
@@ -260,6 +300,7 @@ public final class RunWalk {
                 liveBytes,
                 sequence,
                 storageClass,
-                lock));
+                lock,
+                isPlaintext));
     }
 }

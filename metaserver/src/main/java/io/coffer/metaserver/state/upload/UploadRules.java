@@ -21,6 +21,7 @@ import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.content.SealFences;
@@ -103,6 +104,10 @@ public final class UploadRules {
         Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         StoredPart part = new StoredPart(c.etag(), c.size(), stamp.dateMillis(), c.checksum(), (Content.Runs) content);
         SealFences.moved(tx, content);
+        if (upload.attributes().encryption() == null
+                && part.content().runs().stream().anyMatch(run -> run.seal().isNone())) {
+            PlaintextRows.queue(tx, stamp, scope.bucket(), c.key());
+        }
         tx.put(ContentRows.PARTS, row, part);
         long bytes = c.size();
         if (replaced != null) {

@@ -1,0 +1,55 @@
+package io.coffer.common.metadata.rewrite;
+
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.RewriteMessages;
+
+/**
+ * The progress of the encryption of objects that earlier releases stored in plaintext, in one bucket group or in the whole store.
+ *
+ * @param finishedMillis the time at which the last plaintext was replaced; 0 unless the state is {@link State#DONE}
+ * @param doneBytes the part of {@code totalBytes} that the walks have passed
+ * @param totalBytes an estimate: the present size of the buckets, including the objects that were written encrypted
+ * @param tierBytes the plaintext that the walks have found in remote tiers, and that is still there
+ * @param problem the reason why some work does not advance; empty if there is none
+ */
+public record EncryptionProgress(
+        State state, long finishedMillis, long doneBytes, long totalBytes, long tierBytes, String problem)
+        implements Reply {
+    public static final EncryptionProgress NOT_NEEDED = of(State.NOT_NEEDED);
+
+    /** A store has the last of the states that its groups have. */
+    public enum State {
+        /** The store has always encrypted. */
+        NOT_NEEDED,
+        /** No object or upload has plaintext on the drives. A write that began before the upgrade can still end this state for a moment. */
+        DONE,
+        RUNNING,
+        /** The work begins with cluster version 9. */
+        WAITING_FOR_UPGRADE;
+
+        RewriteMessages.EncryptionState toMessage() {
+            return RewriteMessages.EncryptionState.valueOf("ENCRYPTION_" + name());
+        }
+
+        static State fromMessage(RewriteMessages.EncryptionState m) {
+            return valueOf(m.name().substring("ENCRYPTION_".length()));
+        }
+    }
+
+    /** A state without any figures. */
+    public static EncryptionProgress of(State state) {
+        return new EncryptionProgress(state, 0, 0, 0, 0, "");
+    }
+
+    /** The progress of two groups together. */
+    public EncryptionProgress plus(EncryptionProgress other) {
+        State both = state.compareTo(other.state) > 0 ? state : other.state;
+        return new EncryptionProgress(
+                both,
+                both == State.DONE ? Math.max(finishedMillis, other.finishedMillis) : 0,
+                doneBytes + other.doneBytes,
+                totalBytes + other.totalBytes,
+                tierBytes + other.tierBytes,
+                problem.isEmpty() ? other.problem : problem);
+    }
+}

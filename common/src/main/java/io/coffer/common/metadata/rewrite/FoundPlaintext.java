@@ -1,0 +1,17 @@
+package io.coffer.common.metadata.rewrite;
+
+import io.coffer.common.metadata.Reply;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * A page of a walk in search of plaintext.
+ *
+ * @param page has only the plaintext runs outside remote tiers
+ * @param rows the positions of the unencrypted versions and uploads that end in this page
+ */
+public record FoundPlaintext(FoundRuns page, List<ByteBuffer> rows) implements Reply {
+    public FoundPlaintext {
+        rows = List.copyOf(rows);
+    }
+}

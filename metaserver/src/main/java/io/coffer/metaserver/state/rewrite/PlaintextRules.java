@@ -1,0 +1,234 @@
+package io.coffer.metaserver.state.rewrite;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.UploadId;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.rewrite.EncryptionProgress;
+import io.coffer.common.metadata.rewrite.PlaintextCommand;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
+import io.coffer.common.metadata.rewrite.PlaintextWalk;
+import io.coffer.common.metadata.rewrite.PlaintextWalks;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.PlaintextRows;
+import io.coffer.metaserver.state.content.StoredPiece;
+import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.StoredVersion;
+import io.coffer.metaserver.state.upload.UploadRows;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.Transaction;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Applies the {@link PlaintextCommand}s and answers the {@link PlaintextQuery}s. {@link PlaintextRows} has the invariants. */
+public final class PlaintextRules {
+    /** The walks that one command drops, or one query searches for a problem. */
+    private static final int MAX_WALKS = 1000;
+
+    private PlaintextRules() {}
+
+    public static Reply apply(Transaction tx, Stamp stamp, PlaintextCommand<?> command) throws RefusedException {
+        switch (command) {
+            case PlaintextCommand.EncryptInline c -> {
+                requireBatch(c.runs());
+                return RewriteRules.encryptInline(PartitionScope.forUpkeep(tx, stamp, c.partition()), c.runs());
+            }
+            case PlaintextCommand.ConfirmEncryption c -> {
+                requireBatch(c.rows());
+                PartitionScope scope = PartitionScope.forUpkeep(tx, stamp, c.partition());
+                for (ByteBuffer row : PlaintextRows.isTracked(tx) ? c.rows() : List.<ByteBuffer>of()) {
+                    confirm(scope, RunPosition.decodeIn(scope, row));
+                }
+            }
+            case PlaintextCommand.AdvancePlaintextWalk c -> {
+                return new PlaintextWalks(advance(tx, stamp, c), false);
+            }
+            case PlaintextCommand.DropPlaintextWalks(BucketId bucket) -> drop(tx, stamp, bucket);
+        }
+        return Reply.DONE;
+    }
+
+    private static void requireBatch(List<?> positions) throws RefusedException {
+        if (positions.size() > PlaintextCommand.MAX_POSITIONS) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, positions.size() + " positions");
+        }
+    }
+
+    private static void confirm(PartitionScope scope, RunPosition at) {
+        if (!(at.section() == RunPosition.Section.UPLOADS
+                ? confirmUpload(scope.tx(), at)
+                : confirmVersion(scope.tx(), at))) {
+            PlaintextRows.queue(scope.tx(), scope.stamp(), scope.bucket(), at.key());
+        }
+    }
+
+    /** An upload never gets an encryption, because a part that began before the upgrade may still arrive. Its completion queues its key. */
+    private static boolean confirmUpload(Transaction tx, RunPosition at) {
+        return tx.get(UploadRows.UPLOADS, at.rowKey()) == null
+                || areRemote(tx, plaintext(tx, new Content.Assembly(UploadRows.uploadId(at.rowKey()))));
+    }
+
+    /** Returns false if the key needs another walk. A version that has left its row may be in a section that this walk omits. */
+    private static boolean confirmVersion(Transaction tx, RunPosition at) {
+        StoredVersion version = tx.get(at.versions(), at.rowKey());
+        if (version == null || !version.mayHavePlaintext()) {
+            return version != null;
+        }
+        List<StoredRun> left = plaintext(tx, version.content());
+        if (left.isEmpty()) {
+            tx.put(
+                    at.versions(),
+                    at.rowKey(),
+                    version.withAttributes(version.attributes().withEncryption(Encryption.STORE_KEY)));
+        }
+        return areRemote(tx, left);
+    }
+
+    /** Counts the runs that lie in remote tiers, and returns whether all do. */
+    private static boolean areRemote(Transaction tx, List<StoredRun> runs) {
+        boolean all = true;
+        for (StoredRun run : runs) {
+            if (run instanceof StoredRun.InExtent(ExtentSlice slice)
+                    && slice.volume().isTier()) {
+                PlaintextRows.noteRemote(tx, slice);
+            } else {
+                all = false;
+            }
+        }
+        return all;
+    }
+
+    private static List<StoredRun> plaintext(Reader reader, Content content) {
+        List<StoredRun> found = new ArrayList<>();
+        addPlaintext(reader, content, found);
+        return found;
+    }
+
+    private static void addPlaintext(Reader reader, Content content, List<StoredRun> found) {
+        switch (content) {
+            case Content.Runs(List<StoredRun> runs) ->
+                runs.stream().filter(run -> run.seal().isNone()).forEach(found::add);
+            case Content.Assembly(UploadId upload) ->
+                reader.all(ContentRows.PARTS, ContentRows.assembly(upload))
+                        .forEach(part -> addPlaintext(reader, part.content(), found));
+            case Content.Chain chain -> {
+                try (Rows<StoredPiece> pieces = reader.scan(
+                        ContentRows.PIECES,
+                        ContentRows.piece(chain.id(), 1),
+                        ContentRows.piece(chain.id(), chain.length() + 1))) {
+                    for (; pieces.valid(); pieces.next()) {
+                        addPlaintext(reader, pieces.value().content(), found);
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<PlaintextWalk> advance(Transaction tx, Stamp stamp, PlaintextCommand.AdvancePlaintextWalk c) {
+        PlaintextWalk before = tx.get(PlaintextRows.WALKS, PlaintextRows.walk(c.bucket(), c.key()));
+        if (before == null || before.sequence() != c.sequence()) {
+            return List.of();
+        }
+        if (c.ends() && !before.again()) {
+            PlaintextRows.finish(tx, stamp, before);
+            return List.of();
+        }
+        PlaintextWalk after = new PlaintextWalk(
+                c.bucket(),
+                c.key(),
+                stamp.tick(),
+                c.ends() ? ByteBuffer.allocate(0) : c.position(),
+                c.ends() ? 0 : c.scannedBytes(),
+                before.again() && !c.ends(),
+                c.problem());
+        PlaintextRows.put(tx, after);
+        return List.of(after);
+    }
+
+    /** After a split, the other group has its own copy of the walks. */
+    private static void drop(Transaction tx, Stamp stamp, BucketId bucket) {
+        if (partitions(tx).stream()
+                .noneMatch(stored -> stored.bucket().equals(bucket)
+                        && Usage.of(tx, stored.partition().id()).rows() > 0)) {
+            byte[] prefix = PlaintextRows.walk(bucket, "");
+            walks(tx, prefix, prefix, MAX_WALKS).forEach(walk -> PlaintextRows.finish(tx, stamp, walk));
+        }
+    }
+
+    public static Reply answer(Reader reader, PlaintextQuery<?> query) throws RefusedException {
+        return switch (query) {
+            case PlaintextQuery.FindPlaintext q -> RunWalk.plaintext(reader, q);
+            case PlaintextQuery.ListPlaintextWalks(PlaintextWalk after, int limit) ->
+                new PlaintextWalks(
+                        walks(
+                                reader,
+                                PlaintextRows.walks(),
+                                after == null
+                                        ? PlaintextRows.walks()
+                                        : Keys.after(PlaintextRows.walk(after.bucket(), after.key())),
+                                Math.min(limit, Query.MAX_PAGE)),
+                        !PlaintextRows.isTracked(reader) && !ClusterVersionRules.isOfEarlierRelease(reader));
+            case PlaintextQuery.GetEncryptionProgress() -> progress(reader);
+        };
+    }
+
+    private static EncryptionProgress progress(Reader reader) {
+        PlaintextRows.Summary summary = PlaintextRows.summary(reader);
+        if (summary == null) {
+            // A group is raised some seconds after the cluster.
+            return ClusterVersionRules.isOfEarlierRelease(reader)
+                    ? EncryptionProgress.of(EncryptionProgress.State.RUNNING)
+                    : EncryptionProgress.NOT_NEEDED;
+        }
+        long total = 0;
+        long left = 0;
+        for (StoredPartition stored : partitions(reader)) {
+            long bytes = Usage.of(reader, stored.partition().id()).quantity().bytes();
+            PlaintextWalk walk = reader.get(PlaintextRows.WALKS, PlaintextRows.walk(stored.bucket(), ""));
+            total += bytes;
+            left += walk == null ? 0 : Math.max(0, bytes - walk.scannedBytes());
+        }
+        List<PlaintextWalk> walks = walks(reader, PlaintextRows.walks(), PlaintextRows.walks(), MAX_WALKS);
+        return new EncryptionProgress(
+                walks.isEmpty() ? EncryptionProgress.State.DONE : EncryptionProgress.State.RUNNING,
+                walks.isEmpty() ? summary.finishedMillis() : 0,
+                total - left,
+                total,
+                summary.tierBytes(),
+                walks.stream()
+                        .map(PlaintextWalk::problem)
+                        .filter(problem -> !problem.isEmpty())
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    private static List<StoredPartition> partitions(Reader reader) {
+        return reader.all(BucketRows.PARTITIONS, new byte[0]).stream()
+                .filter(stored -> !stored.gone())
+                .toList();
+    }
+
+    private static List<PlaintextWalk> walks(Reader reader, byte[] prefix, byte[] from, int limit) {
+        List<PlaintextWalk> found = new ArrayList<>();
+        try (Rows<PlaintextWalk> rows = reader.scan(PlaintextRows.WALKS, from, Keys.successor(prefix))) {
+            for (; rows.valid() && found.size() < limit; rows.next()) {
+                found.add(rows.value());
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,37 @@
+package io.coffer.metaserver.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.codec.DerivedCodec;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.rewrite.PlaintextWalk;
+import io.coffer.metaserver.state.content.PlaintextRows;
+import io.coffer.proto.metadata.RewriteMessages;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/** The rows that track the plaintext of earlier releases: {@code docs/internals/formats/rewritten-data.md}. */
+class PlaintextRowsFormatTest {
+    private static final HexFormat HEX = HexFormat.of();
+
+    @Test
+    void aWalk() {
+        PlaintextWalk walk =
+                new PlaintextWalk(new BucketId(7), "k", 3, ByteBuffer.wrap(HEX.parseHex("aa")), 5, true, "p");
+        String golden = "0807" + "12016b" + "1803" + "2201aa" + "2805" + "3001" + "3a0170";
+
+        assertThat(HEX.formatHex(PlaintextRows.walk(walk.bucket(), walk.key())))
+                .isEqualTo("50" + "0000000000000007" + "6b");
+        assertThat(HEX.formatHex(PlaintextRows.WALKS.codec().encode(walk))).isEqualTo(golden);
+        assertThat(PlaintextRows.WALKS.codec().decode(HEX.parseHex(golden))).isEqualTo(walk);
+    }
+
+    @Test
+    void theSummary() {
+        assertThat(HEX.formatHex(
+                        DerivedCodec.encode(new PlaintextRows.Summary(1, 300), RewriteMessages.PlaintextRow.class)
+                                .toByteArray()))
+                .isEqualTo("0801" + "10ac02");
+    }
+}
