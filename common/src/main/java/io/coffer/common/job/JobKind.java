@@ -57,6 +57,7 @@ public enum JobKind {
     DOMAIN_WATCH(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to custom domains and their certificates."),
     DRIVE_RECORDS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the model, serial number and slot of each disk."),
+    ENCRYPTION(Ownership.SHARE, Pause.ALLOWED, "", "Encrypts the objects that earlier releases stored in plaintext."),
     ERASURE_CODING(
             Ownership.SHARE,
             Pause.ALLOWED,

@@ -86,7 +86,7 @@ final class StoreLayer {
                 new ObjectService.Rules(settings.locks(), documents, keys),
                 parts.random());
         bucketService = new BucketService(metadata, buckets);
-        rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, settings.locks(), rewriting, clock);
+        rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, keys, settings.locks(), rewriting, clock);
         protections = new Protections(
                 metadata,
                 maps,

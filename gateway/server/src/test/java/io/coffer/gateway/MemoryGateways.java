@@ -3,6 +3,7 @@ package io.coffer.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
@@ -73,7 +74,7 @@ public final class MemoryGateways implements AutoCloseable {
             new AtomicLong(Instant.parse("2027-03-09T23:50:00Z").toEpochMilli());
     private final InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
 
-    public final MemoryMetadata metadata = new MemoryMetadata(millis::get).upgraded();
+    public final MemoryMetadata metadata = new MemoryMetadata(millis::get);
 
     public final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
 
@@ -87,6 +88,11 @@ public final class MemoryGateways implements AutoCloseable {
     public Gateway gateway;
 
     public MemoryGateways() {
+        this(KnownVersions.OWN.newest());
+    }
+
+    public MemoryGateways(int clusterVersion) {
+        metadata.upgradedTo(clusterVersion);
         gateway = newGateway();
     }
 

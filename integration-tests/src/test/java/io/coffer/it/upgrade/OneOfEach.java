@@ -106,6 +106,18 @@ final class OneOfEach {
                         .toList();
     }
 
+    /** Whether an answer is about an object without any encryption. */
+    static boolean isOfPlaintext(String answer) {
+        return answer.contains("GetObjectResponse(")
+                && !answer.contains("ServerSideEncryption=")
+                && !answer.contains("SSECustomerAlgorithm=");
+    }
+
+    /** An answer without the one thing that the end of an upgrade adds to it. */
+    static String withoutSseS3(String answer) {
+        return answer.replace(", ServerSideEncryption=AES256", "");
+    }
+
     private static OneOfEach write(OneOfEach made) {
         made.s3().createBucket(create -> create.bucket(made.plain));
         made.s3().createBucket(create -> create.bucket(made.locked).objectLockEnabledForBucket(true));

@@ -117,7 +117,8 @@ class RollingUpgradeIT {
                 history.stop();
             }
             history.judge(() -> cluster.adminStatus(0));
-            written.forEach((made, expected) -> assertThat(made.read(stores)).isEqualTo(expected));
+            written.forEach((made, expected) ->
+                    assertThat(withoutSseS3(made.read(stores))).isEqualTo(withoutSseS3(expected)));
             for (DataKind kind : KINDS) {
                 kind.check(stores.getLast(), facts);
             }
@@ -251,5 +252,12 @@ class RollingUpgradeIT {
             written.put(made, made.read(stores));
             history.say("written with " + what);
         }
+    }
+
+    /** The end of the upgrade starts the encryption of all objects. */
+    private static List<String> withoutSseS3(Map<String, String> answers) {
+        return answers.entrySet().stream()
+                .map(answer -> OneOfEach.withoutSseS3(answer.toString()))
+                .toList();
     }
 }

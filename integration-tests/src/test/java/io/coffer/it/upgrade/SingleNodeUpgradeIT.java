@@ -7,9 +7,12 @@ import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.Store;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +40,42 @@ class SingleNodeUpgradeIT {
                     .filteredOn(line -> line.contains(" ERROR "))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void theEndOfTheUpgradeEncryptsEverythingAndChangesNothingElse(@TempDir Path scratch) throws Exception {
+        try (ArchivedStore store = ArchivedStore.unpack(EarlierRelease.NAME + "/node/killed", scratch)) {
+            store.launch(CofferCommand.program());
+            store.awaitReady(store.names());
+            try (Store client = store.client()) {
+                // The archive's own objects may be encrypted already, unlike these.
+                OneOfEach.write(client, "plain", OneOfEach.Size.COMPACT);
+                List<String> names =
+                        new ArrayList<>(List.of(store.fact("answers").split(" ")));
+                names.add("plain");
+                List<String> before = answers(client, names);
+                assertThat(before).anyMatch(OneOfEach::isOfPlaintext);
+
+                new TestData(client, store.facts()).send("POST", "upgrade/finish", Map.of());
+
+                Awaitility.await()
+                        .atMost(Duration.ofMinutes(2))
+                        .untilAsserted(() -> assertThat(answers(client, names)).noneMatch(OneOfEach::isOfPlaintext));
+                assertThat(answers(client, names).stream().map(OneOfEach::withoutSseS3))
+                        .containsExactlyElementsOf(
+                                before.stream().map(OneOfEach::withoutSseS3).toList());
+            }
+            store.stop();
+            assertThat(store.output())
+                    .filteredOn(line -> line.contains(" ERROR "))
+                    .isEmpty();
+        }
+    }
+
+    private static List<String> answers(Store client, List<String> names) {
+        return names.stream()
+                .flatMap(name -> OneOfEach.answers(client, name).stream())
+                .toList();
     }
 
     private void serve(ArchivedStore store, Path program) throws Exception {

@@ -34,6 +34,8 @@ import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.extent.ChunkPlaces;
 import io.coffer.gateway.store.extent.RemoteExtents;
 import io.coffer.gateway.store.extent.StandInCoder;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.DegradedWrites;
@@ -49,6 +51,7 @@ import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.Tiers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -126,6 +129,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
                         },
                         () -> random,
                         Ticker.SYSTEM),
+                new KeyStore(metadata, new RootKeys(List.of(), RootKeys.Origin.CLUSTER), "", clock, new SecureRandom()),
                 new LockSettings(),
                 Runnable::run,
                 clock);

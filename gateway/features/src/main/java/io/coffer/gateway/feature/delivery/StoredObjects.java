@@ -12,7 +12,6 @@ import io.coffer.gateway.feature.delivery.cache.FoundObject;
 import io.coffer.gateway.feature.delivery.cache.ObjectSource;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.object.ObjectService;
-import io.coffer.gateway.store.payload.DataKeys;
 import org.jspecify.annotations.Nullable;
 
 /** The objects as they are stored now. Those under the store's own keys are decrypted, and those under a customer's key refused. Thread-safe. */
@@ -66,9 +65,11 @@ public final class StoredObjects implements ObjectSource {
     @Override
     public S3Response.Body open(Bucket bucket, FoundObject object, long offset, long length) throws RequestException {
         ObjectVersion version = object.version();
-
-        Encryption encryption = version.attributes().encryption();
-        DataKeys dataKeys = encryption == null ? null : new DataKeys(name -> keys.wrapping(name, encryption.context()));
-        return objects.open(bucket, version, offset, length, dataKeys);
+        return objects.open(
+                bucket,
+                version,
+                offset,
+                length,
+                keys.opening(version.attributes().encryption()));
     }
 }

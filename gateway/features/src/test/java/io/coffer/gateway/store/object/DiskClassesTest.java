@@ -73,6 +73,7 @@ class DiskClassesTest extends SplitFixture {
                     buckets,
                     writer,
                     tiers,
+                    keyStore,
                     new LockSettings(),
                     Runnable::run,
                     () -> Instant.now().plus(passed))

@@ -164,9 +164,14 @@ public final class ObjectEncryption {
         return with(key, original.context(), original.bucketKey());
     }
 
-    /** The absence of encryption, as for a part of an unencrypted upload. */
+    /** The absence of encryption. */
     public WriteEncryption none() {
         return new WriteEncryption(null, null, null, keys, random);
+    }
+
+    /** The encryption of a part of an upload that has none. From cluster version 9, its bytes are sealed nevertheless. */
+    public WriteEncryption ofUnencryptedUpload() throws RequestException {
+        return keys.convertsPlaintext() ? storeKey().undeclared() : none();
     }
 
     private static void requireServes(MasterKey key, Bucket bucket) throws RequestException {
@@ -176,16 +181,16 @@ public final class ObjectEncryption {
         }
     }
 
-    /** The keys with which the store itself reads a version for the bucket's owner; null if it is not encrypted. */
-    public @Nullable DataKeys ofOwnRead(Bucket bucket, ObjectVersion version) throws RequestException {
+    /** The keys with which the store itself reads a version for the bucket's owner. */
+    public DataKeys ofOwnRead(Bucket bucket, ObjectVersion version) throws RequestException {
         return ofOwnRead(bucket, version.attributes());
     }
 
     /** The same for the attributes of a version or an upload. */
-    public @Nullable DataKeys ofOwnRead(Bucket bucket, ObjectAttributes attributes) throws RequestException {
+    public DataKeys ofOwnRead(Bucket bucket, ObjectAttributes attributes) throws RequestException {
         Encryption encryption = attributes.encryption();
         if (encryption == null) {
-            return null;
+            return keys.opening(null);
         }
         if (encryption.method() == Encryption.Method.CUSTOMER_KEY) {
             throw new RequestException(
@@ -195,7 +200,7 @@ public final class ObjectEncryption {
         if (encryption.method() == Encryption.Method.MANAGED_KEY) {
             requireServes(keys.kept(encryption.key()), bucket);
         }
-        return new DataKeys(name -> keys.wrapping(name, encryption.context()));
+        return keys.opening(encryption);
     }
 
     /** Wraps data keys with the newest version of their key. */
@@ -254,7 +259,12 @@ public final class ObjectEncryption {
     private WriteEncryption byDefault(Request request, Bucket bucket) throws RequestException {
         BucketEncryption set = bucket.settings().encryption();
         if (set == null || set.method() == null) {
-            return keys.encryptsByDefault() ? storeKey() : new WriteEncryption(null, null, null, keys, random);
+            if (!keys.encryptsByDefault()) {
+                return none();
+            }
+            return isChosen(bucket, Encryption.Method.STORE_KEY)
+                    ? storeKey()
+                    : storeKey().implied();
         }
         return switch (set.method()) {
             case STORE_KEY -> storeKey();
@@ -353,7 +363,7 @@ public final class ObjectEncryption {
             return customersKey(encryption, customers);
         }
         if (encryption == null) {
-            return none();
+            return ofUnencryptedUpload();
         }
         requireOffered();
         MasterKey key;
@@ -364,6 +374,11 @@ public final class ObjectEncryption {
             key = keys.builtIn(BuiltInKey.STORE);
         }
         return new WriteEncryption(encryption, keys.wrapping(key, encryption.context()), null, keys, random);
+    }
+
+    /** Whether an object's encryption may be one that it has got from the store, and not from a client. */
+    public boolean mayBeConverted(@Nullable Encryption encryption) throws RequestException {
+        return Encryption.STORE_KEY.equals(encryption) && keys.convertsPlaintext();
     }
 
     /** A completion needn't have the customer's key of its upload; one that has must have the right one. */
@@ -378,12 +393,11 @@ public final class ObjectEncryption {
     }
 
     /**
-     * The keys of a version that is read, or copied; null when it isn't encrypted. A customer's key is checked.
+     * The keys of a version that is read, or copied. A customer's key is checked.
      *
      * @param place where the request has the customer's key
      */
-    public @Nullable DataKeys ofRead(Request request, ObjectVersion version, CustomerKey.Place place)
-            throws RequestException {
+    public DataKeys ofRead(Request request, ObjectVersion version, CustomerKey.Place place) throws RequestException {
         CustomerKey customers = CustomerKey.parse(request.headers(), place, mayTravel(request));
         Encryption encryption = version.attributes().encryption();
         boolean wantsKey = encryption != null && encryption.method() == Encryption.Method.CUSTOMER_KEY;
@@ -392,7 +406,7 @@ public final class ObjectEncryption {
                     RequestError.INVALID_REQUEST, "The encryption parameters are not applicable to this object.");
         }
         if (encryption == null) {
-            return null;
+            return keys.opening(null);
         }
         if (!wantsKey) {
             // A checksum tells of the bytes; the rest of what HEAD answers doesn't.
@@ -400,7 +414,7 @@ public final class ObjectEncryption {
             if (reads && encryption.method() == Encryption.Method.MANAGED_KEY) {
                 KmsAction.DECRYPT.require(request, keys.kept(encryption.key()));
             }
-            return new DataKeys(name -> keys.wrapping(name, encryption.context()));
+            return keys.opening(encryption);
         }
         if (customers == null) {
             throw new RequestException(

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,21 @@ public final class ExtentCopier {
     @FunctionalInterface
     private interface Source {
         void send(ExtentReader.Pieces pieces) throws ChunkException, RequestException;
+    }
+
+    /** Turns the stored bytes of a slice into those of its copy, and checks the result. Each buffer is consumed and must not be kept. */
+    public interface Recoding {
+        long length();
+
+        /** Returns the next bytes of the copy, which are valid until the next call; null if it needs more of the source. */
+        @Nullable
+        ByteBuffer next(ByteBuffer source);
+
+        /** Returns the last bytes of the copy, after the end of the source. */
+        ByteBuffer last();
+
+        /** Is shown all bytes of the copy, in order. It fails at the last ones at the latest unless they stand for the source. */
+        void verify(ByteBuffer copy) throws ChunkException;
     }
 
     public ExtentCopier(ExtentPlacer placer, ExtentReader reader) {
@@ -90,7 +106,31 @@ public final class ExtentCopier {
      */
     public boolean copy(ExtentSlice slice, Volume volume, ExtentId id, Commit commit)
             throws ChunkException, RefusedException, RequestException {
-        return store(pieces -> reader.readAll(slice, pieces), slice.extentLength(), volume, id, commit);
+        return store(pieces -> reader.readAll(slice, pieces), slice.extentLength(), _ -> {}, volume, id, commit);
+    }
+
+    /** The same for a copy with other bytes. The recoding verifies those that are read back. */
+    public boolean copy(ExtentSlice slice, Recoding recoding, Volume volume, ExtentId id, Commit commit)
+            throws ChunkException, RefusedException, RequestException {
+        return store(
+                pieces -> recode(slice, recoding, pieces), recoding.length(), recoding::verify, volume, id, commit);
+    }
+
+    /** Appends the recoded bytes of a slice to a buffer, and verifies them there. */
+    public void read(ExtentSlice slice, Recoding recoding, ByteBuffer target) throws ChunkException, RequestException {
+        int start = target.position();
+        recode(slice, recoding, target::put);
+        recoding.verify(target.slice(start, (int) recoding.length()));
+    }
+
+    private void recode(ExtentSlice slice, Recoding recoding, ExtentReader.Pieces pieces)
+            throws ChunkException, RequestException {
+        reader.readAll(slice, piece -> {
+            for (ByteBuffer next = recoding.next(piece); next != null; next = recoding.next(piece)) {
+                pieces.accept(next);
+            }
+        });
+        pieces.accept(recoding.last());
     }
 
     /** The same for bytes in memory. */
@@ -105,18 +145,20 @@ public final class ExtentCopier {
                     }
                 },
                 bytes.remaining(),
+                _ -> {},
                 volume,
                 id,
                 commit);
     }
 
-    private boolean store(Source source, long length, Volume volume, ExtentId id, Commit commit)
+    private boolean store(
+            Source source, long length, ExtentReader.Pieces check, Volume volume, ExtentId id, Commit commit)
             throws ChunkException, RefusedException, RequestException {
         ExtentWriter writer = placer.open(volume, id, length)
                 .orElseThrow(() -> new ChunkException(ChunkError.OVERLOADED, "too many extents are being coded"));
         boolean mayCount = false;
         try (writer) {
-            write(source, length, writer);
+            write(source, length, check, writer);
             mayCount = true;
             mayCount = commit.run();
             return mayCount;
@@ -137,7 +179,8 @@ public final class ExtentCopier {
                 && e.refusal() != Refusal.NO_SUCH_VOLUME;
     }
 
-    private void write(Source source, long length, ExtentWriter writer) throws ChunkException, RequestException {
+    private void write(Source source, long length, ExtentReader.Pieces check, ExtentWriter writer)
+            throws ChunkException, RequestException {
         BlockChecksums written = new BlockChecksums();
         source.send(piece -> {
             written.update(piece.duplicate());
@@ -149,7 +192,10 @@ public final class ExtentCopier {
             throw new ChunkException(ChunkError.UNAVAILABLE, "a member of the new volume missed it");
         }
         BlockChecksums read = new BlockChecksums();
-        reader.readBack(writer.volume(), writer.extent(), length, read::update);
+        reader.readBack(writer.volume(), writer.extent(), length, piece -> {
+            check.accept(piece.duplicate());
+            read.update(piece);
+        });
         if (!Arrays.equals(written.result(), read.result())) {
             LOG.error("extent {} was read back with other bytes than were written", writer.extent());
             throw new ChunkException(ChunkError.CHECKSUM_MISMATCH, "the copy has other bytes");

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.kms;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.time.Ticker;
@@ -11,6 +12,7 @@ import io.coffer.gateway.store.kms.KeyStoreException.Reason;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.payload.DataKey;
+import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.WrappingKey;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +79,11 @@ public final class KeyStore {
     /** Whether every new object is encrypted. With the built-in key, that begins at cluster version 9. */
     public boolean encryptsByDefault() throws RequestException {
         return hasRootKey() && (hasGivenKey() || metadata.hasReached(KnownVersions.RELEASE_0_6));
+    }
+
+    /** Whether versions and uploads without an encryption may get sealed runs. No earlier release could read those. */
+    public boolean convertsPlaintext() throws RequestException {
+        return hasRootKey() && metadata.hasReached(KnownVersions.RELEASE_0_6);
     }
 
     /** Whether another encryption key than the current one wraps a version of this key. */
@@ -229,6 +237,22 @@ public final class KeyStore {
             }
         }
         throw new RequestException(RequestError.KMS_NOT_FOUND, "Key '" + key.arn() + "' does not exist");
+    }
+
+    /**
+     * The keys for one read of a version or upload that is not under a customer's key.
+     *
+     * @param encryption null for plaintext, whose runs may have been sealed under the store's own keys by now
+     */
+    public DataKeys opening(@Nullable Encryption encryption) {
+        String context = encryption == null ? "" : encryption.context();
+        return new DataKeys(name -> wrapping(name, context));
+    }
+
+    /** Returns the encryptor for a new body under the key of SSE-S3. */
+    public BodySealer storeSealer() throws RequestException {
+        MasterKey key = builtIn(BuiltInKey.STORE);
+        return wrapping(key, "").sealer(random, () -> newest(key.id(), ""));
     }
 
     /** A key that has the version: one that was rotated a moment ago may not be known yet with it. */

@@ -22,7 +22,6 @@ import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodyDigests;
-import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.ExpectedDigests;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -54,8 +53,16 @@ final class Appender {
     private final BodyIngest ingest;
     private final ObjectCopier copier;
     private final KeyStore keys;
+    private final WritePreparation preparation;
 
-    Appender(MetadataService metadata, ObjectLookup lookup, BodyIngest ingest, ObjectCopier copier, KeyStore keys) {
+    Appender(
+            MetadataService metadata,
+            ObjectLookup lookup,
+            BodyIngest ingest,
+            ObjectCopier copier,
+            KeyStore keys,
+            WritePreparation preparation) {
+        this.preparation = preparation;
         this.metadata = metadata;
         this.lookup = lookup;
         this.ingest = ingest;
@@ -143,7 +150,8 @@ final class Appender {
                 }
             }
         }
-        CompleteReply reply = stored.commit(() -> metadata.submit(object.bucket(), object.key(), command));
+        CompleteReply reply = stored.commit(
+                () -> preparation.joining(object, () -> metadata.submit(object.bucket(), object.key(), command)));
         return new Committed<>(reply, etag, stored.size(), checksums.getFirst());
     }
 
@@ -158,19 +166,17 @@ final class Appender {
                     ? copier.isScattered(source, copier.find(SourceRange.whole(source)))
                     : SourceRuns.isScattered(version.size(), version.pieces());
             if (!scattered
-                    || !Encryption.mayShare(encryption, object.attributes().encryption())
+                    || !Encryption.mayJoin(encryption, object.attributes().encryption())
                     || !metadata.hasReached(KnownVersions.RELEASE_0_6)) {
                 return null;
             }
-            DataKeys opening =
-                    encryption == null ? null : new DataKeys(name -> keys.wrapping(name, encryption.context()));
             BodyIngest.Target target = ingest.admitAppend(object, BodyIngest.Addition.copied(0, false));
             return copier.take(
                     source,
                     copier.find(SourceRange.whole(source)),
                     target,
                     false,
-                    new CopyEncryption(object.encryption(), opening),
+                    new CopyEncryption(object.encryption(), keys.opening(encryption)),
                     null);
         } catch (RequestException | IOException e) {
             LOG.info(

@@ -62,6 +62,10 @@ final class Copies {
                 copy.source(), copy.target().bucket(), copy.target().key(), copy.encryption());
     }
 
+    private ObjectCopy sharingPlaintext(ObjectCopy copy) {
+        return shares(copy.ifShared()) ? copy.ifShared() : copy;
+    }
+
     private boolean shares(PartCopy copy) {
         NewPart target = copy.target();
         return copier.shares(
@@ -72,7 +76,7 @@ final class Copies {
     Optional<Copied<ObjectCopy, PutReply>> copy(ObjectCopy first, Replan<ObjectCopy> replan, boolean quick)
             throws RequestException, IOException {
         try {
-            return repeat(first, replan, (plan, mayShare) -> {
+            return repeat(sharingPlaintext(first), () -> sharingPlaintext(replan.again()), (plan, mayShare) -> {
                 // Bytes that are too long for one write are never rewritten.
                 boolean shared =
                         shares(plan) && (mayShare || plan.source().version().size() > ObjectLimits.MAX_PUT_BYTES);
@@ -149,7 +153,10 @@ final class Copies {
         long size = version.size();
         if (!shared) {
             if (size > ObjectLimits.MAX_PUT_BYTES
-                    && copier.fits(copy.source(), copy.target().bucket(), encryption)) {
+                    && copier.fits(
+                            copy.source(),
+                            copy.target().bucket(),
+                            copy.ifShared().encryption())) {
                 return ship(copy);
             }
             ObjectLimits.checkCopySize(size);
@@ -202,8 +209,16 @@ final class Copies {
     void duplicate(Bucket from, ObjectVersion version, Bucket target, boolean withDate, SealRenewals seals)
             throws RefusedException, RequestException, IOException {
         String key = version.key();
-        ObjectAttributes attributes =
-                version.attributes().withLock(VersionLock.NONE).withAcl(null);
+        Partition source = MetadataService.partitionOf(metadata.newest(from), key);
+        boolean shares = version.size() > 0
+                && copier.hasLayoutOf(from, target)
+                && source.group()
+                        .equals(MetadataService.partitionOf(metadata.newest(target), key)
+                                .group());
+        ObjectAttributes attributes = (shares ? version : shipments.asShipped(version))
+                .attributes()
+                .withLock(VersionLock.NONE)
+                .withAcl(null);
         BiFunction<PartitionRef, Payload, ObjectCommand.PutObject> put =
                 (partition, payload) -> new ObjectCommand.PutObject(
                         partition,
@@ -217,12 +232,7 @@ final class Copies {
                         new WriteCondition(List.of(), List.of("*")),
                         target.versioning(),
                         withDate ? version.modifiedMillis() : 0);
-        Partition source = MetadataService.partitionOf(metadata.newest(from), key);
-        if (version.size() > 0
-                && copier.hasLayoutOf(from, target)
-                && source.group()
-                        .equals(MetadataService.partitionOf(metadata.newest(target), key)
-                                .group())) {
+        if (shares) {
             Payload shared =
                     new Payload.Shared(MetadataService.ref(from, source), key, version.version(), 0, version.size());
             metadata.submit(target, key, partition -> put.apply(partition, shared));

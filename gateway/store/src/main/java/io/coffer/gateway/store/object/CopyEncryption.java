@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The keys with which a copy's bytes are decrypted and encrypted.
  *
  * @param chosen the encryption of the copy
- * @param keys those of the source; null if it is not encrypted
+ * @param keys those of the source
  */
 public record CopyEncryption(
         WriteEncryption chosen, @Nullable DataKeys keys) {

@@ -18,7 +18,6 @@ import io.coffer.gateway.store.backup.KnownTarget;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.payload.BodyDigests;
-import io.coffer.gateway.store.payload.DataKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -106,7 +105,7 @@ record HashedNames(BucketDocuments documents, KeyStore keys, ObjectLookup lookup
         List<ObjectPart> parts = named == null ? arrived : select(arrived, named);
         try (BodyDigests digests = newDigests()) {
             for (ObjectPart part : parts) {
-                read(reader.part(bucket, upload, part.number(), 0, part.size(), opening(encryption)), digests);
+                read(reader.part(bucket, upload, part.number(), 0, part.size(), keys.opening(encryption)), digests);
             }
             verify(upload.key(), digests);
         } catch (RefusedException e) {
@@ -152,17 +151,13 @@ record HashedNames(BucketDocuments documents, KeyStore keys, ObjectLookup lookup
                         source.key(),
                         new VersionSelector.Exact(source.version()),
                         new ByteSelection.Range(0, source.size()));
-                read(reader.source(bucket, source.key(), found, opening(encryption)), digests);
+                read(reader.source(bucket, source.key(), found, keys.opening(encryption)), digests);
             }
             verify(rename.key(), digests);
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, rename);
         }
         return rename.of(source.version());
-    }
-
-    private @Nullable DataKeys opening(@Nullable Encryption encryption) {
-        return encryption == null ? null : new DataKeys(name -> keys.wrapping(name, encryption.context()));
     }
 
     private static void read(SourceBody body, BodyDigests digests) throws RequestException {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A copy of a whole version that its sender is allowed to make.
  *
- * @param sourceKeys null if the source is not encrypted
+ * @param sourceKeys the keys that open the source
  * @param algorithm the algorithm of the copy's checksum; null for the source's
  */
 public record ObjectCopy(
@@ -18,6 +18,26 @@ public record ObjectCopy(
         @Nullable ChecksumAlgorithm algorithm) {
     CopyEncryption encryption() {
         return new CopyEncryption(target.encryption(), sourceKeys);
+    }
+
+    /**
+     * The copy as it is if it shares the source's bytes. It may share plaintext unless its encryption was asked for. It then has no encryption, until
+     * the job for old objects has encrypted both.
+     */
+    ObjectCopy ifShared() {
+        if (source.version().attributes().encryption() != null
+                || !target.encryption().isImplied()) {
+            return this;
+        }
+        NewObject plain = new NewObject(
+                target.bucket(),
+                target.key(),
+                target.owner(),
+                target.attributes(),
+                target.encryption().undeclared(),
+                target.condition(),
+                target.switches());
+        return new ObjectCopy(source, sourceKeys, plain, algorithm);
     }
 
     /** The algorithm of the copy's checksum; null for none. */

@@ -86,15 +86,15 @@ public final class ObjectService {
         LockBounds locks = new LockBounds(metadata, rules.documents(), rules.locks());
         this.ingest = new BodyIngest(metadata, lookup, writer, classes, locks, names);
         ObjectCopier copier = new ObjectCopier(metadata, reader, writer);
-        this.appender = new Appender(metadata, lookup, ingest, copier, rules.keys());
+        this.preparation = new WritePreparation(metadata, lookup, adopted);
+        this.appender = new Appender(metadata, lookup, ingest, copier, rules.keys(), preparation);
         this.versions = new StoredVersions(metadata, reader);
-        Shipments shipments = new Shipments(metadata, reader, writer, versions, random);
+        Shipments shipments = new Shipments(metadata, reader, writer, versions, rules.keys(), random);
         this.copies = new Copies(metadata, copier, ingest, shipments);
         this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, random);
         this.replicas = new Replicas(metadata, ingest, uploads);
         this.replacements = new Replacements(metadata, lister, random);
         this.transfers = new Transfers(metadata, lookup, shipments, names);
-        this.preparation = new WritePreparation(metadata, lookup, adopted);
         this.rearrangements = new Rearrangements(metadata, lookup, preparation, locks, names, reader);
         this.changes = new VersionChanges(metadata, lookup, preparation, locks, returns, writer);
     }

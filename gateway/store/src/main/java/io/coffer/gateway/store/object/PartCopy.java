@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A copy of a range into a part that its sender is allowed to make.
  *
- * @param sourceKeys null if the source is not encrypted
+ * @param sourceKeys the keys that open the source
  */
 public record PartCopy(SourceRange range, @Nullable DataKeys sourceKeys, NewPart target) {
     CopyEncryption encryption() {

@@ -52,11 +52,13 @@ record Rearrangements(
             if (beginsScattered(bucket, sources)) {
                 return Optional.empty();
             }
-            return inOnePartition(
-                    bucket,
-                    object.key(),
-                    sources.stream().map(ComposeSource::key).toList(),
-                    partition -> object.composedOf(partition, sources));
+            return preparation.joining(
+                    object,
+                    () -> inOnePartition(
+                            bucket,
+                            object.key(),
+                            sources.stream().map(ComposeSource::key).toList(),
+                            partition -> object.composedOf(partition, sources)));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.TOO_MANY_PARTS) {
                 return Optional.empty();

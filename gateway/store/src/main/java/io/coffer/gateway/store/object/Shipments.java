@@ -19,7 +19,9 @@ import io.coffer.common.metadata.upload.ObjectPart;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.payload.SealRenewer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the bytes of versions to the partition of another key. Encrypted bytes move as they are stored, so no key is needed. A single
+ * Brings the bytes of versions to the partition of another key. Encrypted bytes move as they are stored, so no key is needed. Plaintext is encrypted for a recipient that has an encryption. A single
  * range travels in the command that commits it, and several are collected in an upload. Thread-safe; blocks.
  */
 final class Shipments {
@@ -49,6 +51,7 @@ final class Shipments {
     private final ObjectWriter writer;
     private final StoredVersions versions;
     private final SourceRuns sourceRuns;
+    private final KeyStore keys;
     private final Supplier<RandomGenerator> random;
 
     Shipments(
@@ -56,11 +59,13 @@ final class Shipments {
             ObjectReader reader,
             ObjectWriter writer,
             StoredVersions versions,
+            KeyStore keys,
             Supplier<RandomGenerator> random) {
         this.metadata = metadata;
         this.reader = reader;
         this.writer = writer;
         this.versions = versions;
+        this.keys = keys;
         this.sourceRuns = new SourceRuns(metadata);
         this.random = random;
     }
@@ -88,6 +93,17 @@ final class Shipments {
 
     /** A range of a source, and the part that it becomes. */
     private record Range(ObjectVersion source, long offset, ObjectPart part) {}
+
+    /** A version with the encryption that its recipient should have. */
+    ObjectVersion asShipped(ObjectVersion source) throws RequestException {
+        return source.attributes().encryption() == null && keys.convertsPlaintext()
+                ? withEncryption(source, Encryption.STORE_KEY)
+                : source;
+    }
+
+    static ObjectVersion withEncryption(ObjectVersion version, @Nullable Encryption encryption) {
+        return version.with(version.owner(), version.attributes().withEncryption(encryption), version.provenance());
+    }
 
     /** Ships one version, in the parts that it has. SOURCE_CHANGED if it is gone. */
     <R> R ship(ObjectVersion source, Recipient to, Commit<R> commit)
@@ -234,6 +250,7 @@ final class Shipments {
         if (!to.from().isView()
                 && to.from().id().equals(to.bucket().id())
                 && partition.contains(source.key())
+                && !encrypts(source, to)
                 && !gathers(to.from(), range)) {
             try {
                 return commit.run(new Payload.Shared(
@@ -252,6 +269,10 @@ final class Shipments {
         try (StoredBody stored = write(range, to)) {
             return stored.commit(() -> commitRenewing(stored.payload(), to, commit));
         }
+    }
+
+    private static boolean encrypts(ObjectVersion source, Recipient to) {
+        return source.attributes().encryption() == null && to.encryption() != null;
     }
 
     /** Whether a shipment joins the runs of a version. Encrypted runs cannot be joined on their way. */
@@ -276,21 +297,25 @@ final class Shipments {
         ObjectReply found = new ObjectReply(source, range.offset(), range.part().size(), runs);
         reader.requireNotLost(found);
         boolean sealed = source.attributes().encryption() != null;
-        if (runs.size() == 1 && runs.getFirst() instanceof DataRun.InlineRun inline && inline.offset() == 0) {
+        BodySealer sealer = encrypts(source, to) ? keys.storeSealer() : null;
+        if (sealer == null
+                && runs.size() == 1
+                && runs.getFirst() instanceof DataRun.InlineRun inline
+                && inline.offset() == 0) {
             return new StoredBody(inline.size(), new Payload.Inline(inline.bytes(), inline.seal()), () -> {});
         }
         boolean compressed = runs.stream()
                 .anyMatch(run -> run instanceof DataRun.ExtentRun(ExtentSlice slice) && slice.isCompressed());
         try (SourceBody body = sealed
                 ? versions.sealed(to.from(), source, runs)
-                : reader.source(to.from(), source.key(), found, null)) {
+                : reader.source(to.from(), source.key(), found, keys.opening(null))) {
             return sealed
                     ? writer.writeSealed(
                             to.bucket(),
                             to.key(),
                             body,
                             runs.stream().map(SealedRun::of).toList())
-                    : writer.write(to.bucket(), to.key(), body, _ -> {}, null, compressed);
+                    : writer.write(to.bucket(), to.key(), body, _ -> {}, sealer, compressed);
         } catch (IOException e) {
             if (!runs(to.from(), range).equals(runs)) {
                 throw new RefusedException(Refusal.SOURCE_CHANGED);
@@ -335,7 +360,7 @@ final class Shipments {
                                 .findFirst()
                                 .orElseThrow()
                                 .key(),
-                        Objects.requireNonNull(to.encryption()).context());
+                        to.encryption() == null ? "" : to.encryption().context());
         List<Seal> renewed = new ArrayList<>();
         try {
             for (Seal seal : seals) {

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
@@ -117,7 +118,7 @@ public final class Transfers {
                 bucket,
                 rename.key(),
                 source.owner(),
-                source.attributes().encryption(),
+                shipments.asShipped(source).attributes().encryption(),
                 uncharged,
                 seals);
         return shipments.ship(source, to, payload -> {
@@ -126,7 +127,8 @@ public final class Transfers {
             if (now == null || !now.version().equals(source.version())) {
                 throw new RefusedException(Refusal.SOURCE_CHANGED);
             }
-            return commit(rename, now, payload, uncharged);
+            // The source may have been encrypted meanwhile, which says nothing about the bytes that were shipped.
+            return commit(rename, Shipments.withEncryption(now, to.encryption()), payload, uncharged);
         });
     }
 
@@ -183,7 +185,7 @@ public final class Transfers {
         for (ComposeSource source : sources) {
             found.add(find(object.bucket(), source));
         }
-        List<ObjectVersion> described = describe(found);
+        List<ObjectVersion> described = describe(found, object.attributes().encryption());
         try {
             return submit(object, sources, described, null);
         } catch (RefusedException e) {
@@ -231,7 +233,7 @@ public final class Transfers {
     }
 
     /** A source counts as one part if it has too many pieces, or if the object would have too many parts otherwise. */
-    private static List<ObjectVersion> describe(List<ObjectVersion> sources) {
+    private static List<ObjectVersion> describe(List<ObjectVersion> sources, @Nullable Encryption target) {
         boolean tooMany = sources.stream()
                         .mapToLong(source -> Math.max(1, Math.max(source.pieces(), source.parts())))
                         .sum()
@@ -242,6 +244,10 @@ public final class Transfers {
                         tooMany
                                 || Shipments.mayGather(source)
                                         && SourceRuns.isScattered(source.size(), source.pieces())))
+                // Plaintext is encrypted on its way.
+                .map(source -> source.attributes().encryption() == null && Encryption.STORE_KEY.equals(target)
+                        ? Shipments.withEncryption(source, target)
+                        : source)
                 .toList();
     }
 

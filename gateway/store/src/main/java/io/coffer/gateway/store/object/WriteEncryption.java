@@ -28,6 +28,7 @@ public final class WriteEncryption {
     private final KeyStore keys;
     private final SecureRandom random;
     private final boolean alwaysMd5;
+    private final boolean isImplied;
 
     public WriteEncryption(
             @Nullable Encryption encryption,
@@ -35,7 +36,7 @@ public final class WriteEncryption {
             @Nullable CustomerKey customers,
             KeyStore keys,
             SecureRandom random) {
-        this(encryption, key, customers, keys, random, false);
+        this(encryption, key, customers, keys, random, false, false);
     }
 
     private WriteEncryption(
@@ -44,7 +45,9 @@ public final class WriteEncryption {
             @Nullable CustomerKey customers,
             KeyStore keys,
             SecureRandom random,
-            boolean alwaysMd5) {
+            boolean alwaysMd5,
+            boolean isImplied) {
+        this.isImplied = isImplied;
         this.alwaysMd5 = alwaysMd5;
         this.encryption = encryption;
         this.key = key;
@@ -60,11 +63,12 @@ public final class WriteEncryption {
 
     /** For one body; null when it isn't encrypted. */
     public @Nullable BodySealer sealer() {
-        if (key == null || encryption == null) {
+        if (key == null) {
             return null;
         }
         DataSeal.Wrapper name = key.name();
-        return key.sealer(random, name.isCustomer() ? null : () -> keys.newest(name.id(), encryption.context()));
+        String context = encryption == null ? "" : encryption.context();
+        return key.sealer(random, name.isCustomer() ? null : () -> keys.newest(name.id(), context));
     }
 
     /** @param opening opens the data keys of the bytes that a copy takes over */
@@ -74,7 +78,21 @@ public final class WriteEncryption {
 
     /** The same encryption, for a protocol whose ETags are always MD5s. */
     public WriteEncryption withMd5Tags() {
-        return new WriteEncryption(encryption, key, customers, keys, random, true);
+        return new WriteEncryption(encryption, key, customers, keys, random, true, isImplied);
+    }
+
+    /** The same encryption, for a write that has it only because the store encrypts everything. */
+    public WriteEncryption implied() {
+        return new WriteEncryption(encryption, key, customers, keys, random, alwaysMd5, true);
+    }
+
+    boolean isImplied() {
+        return isImplied;
+    }
+
+    /** SSE-S3 for a version or upload that may also have plaintext. It seals new bytes, but its description is that of no encryption. */
+    public WriteEncryption undeclared() {
+        return new WriteEncryption(null, key, customers, keys, random, alwaysMd5, false);
     }
 
     /** Whether an ETag is the MD5 of the bytes; otherwise nothing can be told from it. */

@@ -1,7 +1,12 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.rewrite.PlaintextCommand;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Collections;
@@ -29,5 +34,27 @@ record WritePreparation(MetadataService metadata, ObjectLookup lookup, AdoptedVe
         if (!keys.isEmpty()) {
             adopted.learn(bucket, keys);
         }
+    }
+
+    /**
+     * Runs a command that joins the bytes of versions, which may be plaintext and encrypted ones. A group accepts that from cluster version 9, of which
+     * it learns some seconds after the gateways have begun to encrypt.
+     */
+    <R> R joining(NewObject object, StoredBody.Commit<R> command) throws RefusedException, RequestException {
+        try {
+            return command.run();
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.INVALID_APPEND
+                    || !Encryption.STORE_KEY.equals(object.attributes().encryption())
+                    || !metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+                throw e;
+            }
+        }
+        // This changes nothing, but waits until the group has that version.
+        metadata.submit(
+                object.bucket(),
+                object.key(),
+                partition -> new PlaintextCommand.ConfirmEncryption(partition, List.of()));
+        return command.run();
     }
 }

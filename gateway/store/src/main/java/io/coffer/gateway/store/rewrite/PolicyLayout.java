@@ -15,6 +15,7 @@ import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.placement.Overflow;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -149,6 +150,13 @@ final class PolicyLayout {
         VolumeKind kind = slice.standsInFor() != null ? slice.standsInFor() : VolumeKind.of(volume);
         return kind.equals(policy.kindFor(slice.extentLength()))
                 || kind.equals(policy.lastingKindFor(slice.extentLength()));
+    }
+
+    /** The kind of volume that a slice lies in or waits for; empty unless one of that kind is open. */
+    Optional<VolumeKind> openKindOf(ExtentSlice slice) {
+        return Optional.ofNullable(map.volumes().get(slice.volume()))
+                .map(volume -> slice.standsInFor() != null ? slice.standsInFor() : VolumeKind.of(volume))
+                .filter(kind -> volumes(kind).anyMatch(volume -> volume.state() == Volume.State.OPEN));
     }
 
     /** Whether packing may move stored bytes. Those of another layout may be better protected than the policy demands, and only a conversion moves them. */

@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.rewrite;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
@@ -14,7 +15,9 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.rewrite.EncryptionProgress;
 import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
 import io.coffer.common.metadata.rewrite.Revisit;
 import io.coffer.common.metadata.tier.ClassChange;
 import io.coffer.common.metadata.tier.ClassMark;
@@ -23,9 +26,11 @@ import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.extent.ExtentCopier;
+import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.AllGroups;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GroupRounds;
@@ -48,7 +53,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Holds what conversions, packing and the jobs of storage classes share, and starts their jobs. Thread-safe. */
+/** Holds what conversions, packing, the encryption of old objects and the jobs of storage classes share, and starts their jobs. Thread-safe. */
 public final class Rewrites implements Measured {
     private static final Duration BETWEEN_CONVERSION_ROUNDS = Duration.ofSeconds(2);
     private static final Duration BETWEEN_ROUNDS_WITHOUT_CLASSES = Duration.ofSeconds(30);
@@ -58,6 +63,7 @@ public final class Rewrites implements Measured {
     final RunRewriter rewriter;
     final ExtentCopier copier;
     final Tiers tiers;
+    final KeyStore keys;
     final InstantSource clock;
 
     private final MetricSet metrics = new MetricSet();
@@ -87,6 +93,8 @@ public final class Rewrites implements Measured {
     /** By policy. A layout is valid for one revision of the cluster map. */
     private final Map<String, Known> layouts = new ConcurrentHashMap<>();
 
+    private volatile boolean hasAlwaysEncrypted;
+
     private record Known(long revision, PolicyLayout layout, LockGuard guard) {}
 
     /** @param workers runs the copies of one step side by side */
@@ -96,6 +104,7 @@ public final class Rewrites implements Measured {
             BucketService buckets,
             ObjectWriter writer,
             Tiers tiers,
+            KeyStore keys,
             LockSettings locks,
             Executor workers,
             InstantSource clock) {
@@ -105,9 +114,10 @@ public final class Rewrites implements Measured {
         this.writer = writer;
         this.clock = clock;
         this.tiers = tiers;
+        this.keys = keys;
         this.locks = locks;
         this.copier = writer.extentCopier();
-        this.rewriter = new RunRewriter(metadata, copier, writer, workers);
+        this.rewriter = new RunRewriter(metadata, copier, writer, keys, workers);
         metrics.gauge("coffer.conversion.buckets", "Buckets whose conversion is not finished", unfinished::get);
     }
 
@@ -126,6 +136,7 @@ public final class Rewrites implements Measured {
                 Job.of(JobKind.PACKING, packer, () -> Duration.ZERO, packer::betweenSweeps)
                         .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                         .firstAfter(packer.betweenSweeps()),
+                encryption(share).job(),
                 forClasses(moves(share).job()),
                 forClasses(locks(share).job()),
                 forClasses(lockSearch(share).job()),
@@ -168,6 +179,34 @@ public final class Rewrites implements Measured {
 
     public Converter conversion(WorkAssignment.Source share) {
         return new Converter(this, share);
+    }
+
+    public Encryptor encryption(WorkAssignment.Source share) {
+        return new Encryptor(this, share);
+    }
+
+    /**
+     * Asks all bucket groups how far the objects of earlier releases are encrypted. A store that has always encrypted is asked only once.
+     *
+     * @throws RequestException ServiceUnavailable if a group does not answer
+     */
+    public EncryptionProgress encryptionProgress() throws RequestException {
+        if (hasAlwaysEncrypted) {
+            return EncryptionProgress.NOT_NEEDED;
+        }
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+            return EncryptionProgress.of(EncryptionProgress.State.WAITING_FOR_UPGRADE);
+        }
+        List<GroupId> groups = maps.refresh().bucketGroups();
+        Map<GroupId, EncryptionProgress> answers =
+                metadata.survey().ask(groups, _ -> new PlaintextQuery.GetEncryptionProgress());
+        if (answers.size() < groups.size()) {
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE).because("a bucket group does not answer");
+        }
+        EncryptionProgress all =
+                groups.stream().map(answers::get).reduce(EncryptionProgress.NOT_NEEDED, EncryptionProgress::plus);
+        hasAlwaysEncrypted = all.state() == EncryptionProgress.State.NOT_NEEDED;
+        return all;
     }
 
     /** @param packAfter the age from which objects are packed */

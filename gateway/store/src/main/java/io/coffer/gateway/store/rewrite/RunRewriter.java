@@ -16,23 +16,27 @@ import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentCopier;
+import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.tier.OwnedTier;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the stored bytes of runs into new extents or packs, and moves the runs there by compare-and-set. It needs no keys, because encrypted and
- * compressed bytes are copied as they are. The work may stop at any point, and several gateways may do the same. Thread-safe.
+ * Writes the stored bytes of runs into new extents or packs, and moves the runs there by compare-and-set. Encrypted and compressed bytes are
+ * copied as they are. The plaintext of an earlier release is encrypted on its way to a volume, so that it spreads to no further drive. The work may stop at any point, and several gateways may do the same. Thread-safe.
  */
 final class RunRewriter {
     private static final Logger LOG = LoggerFactory.getLogger(RunRewriter.class);
@@ -40,6 +44,7 @@ final class RunRewriter {
     private final MetadataService metadata;
     private final ExtentCopier copier;
     private final ObjectWriter writer;
+    private final KeyStore keys;
     private final Executor workers;
 
     /** A partition, and the layout that its bytes should have. */
@@ -73,7 +78,8 @@ final class RunRewriter {
         }
     }
 
-    RunRewriter(MetadataService metadata, ExtentCopier copier, ObjectWriter writer, Executor workers) {
+    RunRewriter(MetadataService metadata, ExtentCopier copier, ObjectWriter writer, KeyStore keys, Executor workers) {
+        this.keys = keys;
         this.writer = writer;
         this.metadata = metadata;
         this.copier = copier;
@@ -87,8 +93,32 @@ final class RunRewriter {
      */
     Result rewrite(Target target, List<FoundRun> runs) throws JobException, RefusedException, RequestException {
         RewriteBatch batch = new RewriteBatch(metadata, workers, target);
-        new VolumeRewrite(this, copier, batch).plan(RunSource.of(runs));
+        new VolumeRewrite(this, copier, batch, false).plan(RunSource.of(runs, true));
         return batch.run();
+    }
+
+    /**
+     * Moves plaintext in extents to encrypted copies. Runs that have another layout than the target's keep theirs if they can, because it may
+     * protect them better.
+     *
+     * @throws JobException if no volume takes the bytes now
+     */
+    Result encrypt(Target target, List<FoundRun> runs) throws JobException, RefusedException, RequestException {
+        Map<Boolean, List<FoundRun>> byFit = runs.stream()
+                .collect(Collectors.partitioningBy(run -> target.layout().mayPack(run.stored())));
+        RewriteBatch batch = new RewriteBatch(metadata, workers, target);
+        new VolumeRewrite(this, copier, batch, true).plan(RunSource.of(byFit.getOrDefault(true, List.of()), true));
+        Result fitting = batch.run();
+
+        List<FoundRun> others = new ArrayList<>(byFit.getOrDefault(false, List.of()));
+        others.addAll(fitting.kept());
+        RewriteBatch inKind = new RewriteBatch(metadata, workers, target);
+        new VolumeRewrite(this, copier, inKind, true).planInKind(RunSource.of(others, true));
+        return new Result(fitting.bytes(), fitting.failed(), fitting.problem(), List.of()).and(inKind.run());
+    }
+
+    RunSealing sealing(ExtentSlice plain) throws RequestException {
+        return RunSealing.ofExtent(keys, plain);
     }
 
     /**
@@ -99,7 +129,7 @@ final class RunRewriter {
     Result upload(Target target, OwnedTier tier, List<FoundRun> runs)
             throws JobException, RefusedException, RequestException {
         RewriteBatch batch = new RewriteBatch(metadata, workers, target);
-        new TierUpload(this, metadata, copier, batch, tier).plan(RunSource.of(runs));
+        new TierUpload(this, metadata, copier, batch, tier).plan(RunSource.of(runs, false));
         return batch.run();
     }
 
@@ -107,8 +137,8 @@ final class RunRewriter {
     Result rescue(Target target, FoundRun run, ExtentSlice same)
             throws JobException, RefusedException, RequestException {
         RewriteBatch batch = new RewriteBatch(metadata, workers, target);
-        new VolumeRewrite(this, copier, batch)
-                .writeAlone(new RunSource(List.of(run)), new DataRun.ExtentRun(same), any -> true);
+        new VolumeRewrite(this, copier, batch, false)
+                .writeAlone(new RunSource(List.of(run), true), new DataRun.ExtentRun(same), any -> true);
         return batch.run();
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.rewrite;
 
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.FoundRun;
@@ -13,13 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Stored bytes, and the runs that lie in them. */
-record RunSource(List<FoundRun> runs) {
+/**
+ * Stored bytes, and the runs that lie in them.
+ *
+ * @param mayEncrypt whether the copy of an extent with plaintext is to be encrypted
+ */
+record RunSource(List<FoundRun> runs, boolean mayEncrypt) {
     /** Groups runs by the bytes that they lie in. */
-    static Collection<RunSource> of(List<FoundRun> runs) {
+    static Collection<RunSource> of(List<FoundRun> runs, boolean mayEncrypt) {
         Map<ByteBuffer, RunSource> sources = new LinkedHashMap<>();
         runs.forEach(run -> sources.computeIfAbsent(
-                        RunReplacement.fingerprint(run.stored()), any -> new RunSource(new ArrayList<>()))
+                        RunReplacement.fingerprint(run.stored()), any -> new RunSource(new ArrayList<>(), mayEncrypt))
                 .runs()
                 .add(run));
         return sources.values();
@@ -29,8 +34,13 @@ record RunSource(List<FoundRun> runs) {
         return runs.getFirst().stored();
     }
 
+    boolean encrypts() {
+        return mayEncrypt && runs.getFirst().plaintext() && stored() instanceof DataRun.ExtentRun;
+    }
+
+    /** The length of the copy. */
     int length() {
-        return (int) stored().length();
+        return (int) (encrypts() ? SealedLayout.sealedLength(stored().length()) : stored().length());
     }
 
     boolean isLocked() {

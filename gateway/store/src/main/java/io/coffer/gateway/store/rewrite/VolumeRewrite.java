@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Plans which runs move to other volumes of the cluster, alone or in packs, and writes their bytes there. */
@@ -30,7 +31,11 @@ final class VolumeRewrite {
     private final Target target;
     private final PolicyLayout layout;
 
-    VolumeRewrite(RunRewriter rewriter, ExtentCopier copier, RewriteBatch batch) {
+    /** Whether the work frees no space, whatever the layouts are. */
+    private final boolean savesNothing;
+
+    VolumeRewrite(RunRewriter rewriter, ExtentCopier copier, RewriteBatch batch, boolean savesNothing) {
+        this.savesNothing = savesNothing;
         this.rewriter = rewriter;
         this.copier = copier;
         this.batch = batch;
@@ -43,10 +48,7 @@ final class VolumeRewrite {
         List<RunSource> small = new ArrayList<>();
         for (RunSource source : sources) {
             ExtentSlice successor = source.runs().getFirst().successor();
-            if (successor != null
-                    && layout.fits(new DataRun.ExtentRun(successor))
-                    && layout.isHealthy(successor)
-                    && (!source.isLocked() || target.guard().allows(source.stored(), successor.volume()))) {
+            if (successor != null && layout.fits(new DataRun.ExtentRun(successor)) && mayFollow(source, successor)) {
                 following.addAll(source.replacements(successor, true));
             } else if (source.length() < layout.packedBelow()
                     && (!source.isLocked() || target.guard().allowsAll(source.stored(), layout.packKind()))) {
@@ -75,23 +77,51 @@ final class VolumeRewrite {
         }
     }
 
-    private void planAlone(RunSource source) {
-        if (!saves(layout.costAlone(source.length()), cost(source))) {
-            return;
+    /** Plans copies in volumes of the kind that each source lies in, or of the policy's kind if none of those is open. */
+    void planInKind(Collection<RunSource> sources) {
+        List<RunReplacement> following = new ArrayList<>();
+        for (RunSource source : sources) {
+            VolumeKind kind = layout.openKindOf(((DataRun.ExtentRun) source.stored()).slice())
+                    .orElseGet(() -> layout.policy().lastingKindFor(source.length()));
+            ExtentSlice successor = source.runs().getFirst().successor();
+            if (successor != null
+                    && layout.openKindOf(successor).equals(Optional.of(kind))
+                    && mayFollow(source, successor)) {
+                following.addAll(source.replacements(successor, true));
+            } else {
+                planAlone(source, kind, _ -> true);
+            }
         }
-        if (!source.isLocked()
-                || !target.guard().refusesAll(source.stored(), layout.policy().lastingKindFor(source.length()))) {
-            batch.add(() -> writeAlone(
+        batch.add(() -> batch.follow(following));
+    }
+
+    /** Plaintext that is to be encrypted does not follow a copy that is not. */
+    private boolean mayFollow(RunSource source, ExtentSlice successor) {
+        return successor.extentLength() == source.length()
+                && layout.isHealthy(successor)
+                && (!source.isLocked() || target.guard().allows(source.stored(), successor.volume()));
+    }
+
+    private void planAlone(RunSource source) {
+        if (saves(layout.costAlone(source.length()), cost(source))) {
+            planAlone(
                     source,
-                    source.stored(),
-                    volume -> isSafe(source, volume) && layout.takesAlone(source.stored(), volume)));
+                    layout.policy().lastingKindFor(source.length()),
+                    volume -> layout.takesAlone(source.stored(), volume));
+        }
+    }
+
+    private void planAlone(RunSource source, VolumeKind kind, Predicate<Volume> isSuitable) {
+        if (!source.isLocked() || !target.guard().refusesAll(source.stored(), kind)) {
+            batch.add(
+                    () -> writeAlone(source, source.stored(), kind, isSuitable.and(volume -> isSafe(source, volume))));
             return;
         }
         source.runs().stream().filter(FoundRun::isLocked).forEach(batch::keep);
         List<FoundRun> others =
                 source.runs().stream().filter(run -> !run.isLocked()).toList();
         if (!others.isEmpty()) {
-            planAlone(new RunSource(others));
+            planAlone(new RunSource(others, source.mayEncrypt()), kind, isSuitable);
         }
     }
 
@@ -107,6 +137,7 @@ final class VolumeRewrite {
     /** The bytes of all disks that it takes to leave a source where it is; unlimited if it must move. */
     private long cost(RunSource source) {
         if (!(source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice))
+                || source.encrypts()
                 || !layout.fits(source.stored())
                 || layout.isLeaving(source.stored())) {
             return Long.MAX_VALUE;
@@ -124,8 +155,12 @@ final class VolumeRewrite {
      */
     void writeAlone(RunSource source, DataRun from, Predicate<Volume> isSafe)
             throws JobException, RefusedException, RequestException {
-        try (RunRewriter.Place place =
-                place(List.of(source), layout.policy().lastingKindFor(source.length()), isSafe, source.length())) {
+        writeAlone(source, from, layout.policy().lastingKindFor(source.length()), isSafe);
+    }
+
+    private void writeAlone(RunSource source, DataRun from, VolumeKind kind, Predicate<Volume> isSafe)
+            throws JobException, RefusedException, RequestException {
+        try (RunRewriter.Place place = place(List.of(source), kind, isSafe, source.length())) {
             writeAlone(source, from, place.volume(), isSafe.test(place.volume()));
         }
     }
@@ -138,12 +173,13 @@ final class VolumeRewrite {
         List<RunReplacement> replacements = source.replacements(batch.successor(source, id, volume.id(), null), isSafe);
         try {
             boolean taken = switch (from) {
-                case DataRun.ExtentRun(ExtentSlice slice) ->
-                    copier.copy(
-                            rewriter.nearest(target.partition().group(), slice),
-                            volume,
-                            id,
-                            () -> batch.commit(replacements));
+                case DataRun.ExtentRun(ExtentSlice slice) -> {
+                    ExtentSlice nearest = rewriter.nearest(target.partition().group(), slice);
+                    yield slice.extentLength() == source.length()
+                            ? copier.copy(nearest, volume, id, () -> batch.commit(replacements))
+                            : copier.copy(
+                                    nearest, rewriter.sealing(slice), volume, id, () -> batch.commit(replacements));
+                }
                 case DataRun.InlineRun inline ->
                     copier.copy(inline.bytes(), volume, id, () -> batch.commit(replacements));
             };
@@ -184,6 +220,8 @@ final class VolumeRewrite {
                 replacements.add(all.getFirst());
                 further.addAll(all.subList(1, all.size()));
             } catch (ChunkException e) {
+                // A failed encryption must not be stored, because the next attempt has the same key and nonces.
+                content.put(start, new byte[source.length()]);
                 batch.fail(source, e);
             }
         }
@@ -202,7 +240,12 @@ final class VolumeRewrite {
     private long read(RunSource source, ByteBuffer into) throws ChunkException, RefusedException, RequestException {
         return switch (source.stored()) {
             case DataRun.ExtentRun(ExtentSlice slice) -> {
-                copier.read(rewriter.nearest(target.partition().group(), slice), into);
+                ExtentSlice nearest = rewriter.nearest(target.partition().group(), slice);
+                if (source.encrypts()) {
+                    copier.read(nearest, rewriter.sealing(slice), into);
+                } else {
+                    copier.read(nearest, into);
+                }
                 yield slice.origin();
             }
             case DataRun.InlineRun inline -> {
@@ -214,9 +257,10 @@ final class VolumeRewrite {
 
     private RunRewriter.Place place(List<RunSource> sources, VolumeKind kind, Predicate<Volume> isSuitable, long bytes)
             throws JobException, RequestException {
-        boolean grows = sources.stream()
-                .flatMap(source -> source.runs().stream())
-                .anyMatch(run -> layout.takesRoom(run, kind.scheme()));
+        boolean grows = savesNothing
+                || sources.stream()
+                        .flatMap(source -> source.runs().stream())
+                        .anyMatch(run -> layout.takesRoom(run, kind.scheme()));
         return rewriter.place(
                 layout, kind, isSuitable, grows ? BackgroundRoom.Work.GROWING : BackgroundRoom.Work.SAVING, bytes);
     }

@@ -433,6 +433,7 @@ class LockedBytesTest extends LockFixture {
                 buckets,
                 writer,
                 tiers,
+                keyStore,
                 new LockSettings(List.of(), true, new LockSettings().longestWindow(), Optional.empty(), true, ""),
                 Runnable::run,
                 InstantSource.system());

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -28,11 +29,15 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.kms.LocalRootKey;
+import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.metadata.MemberHealth;
@@ -74,7 +79,8 @@ abstract class ObjectDataFixture {
     volatile Duration ahead = Duration.ZERO;
 
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(() -> System.currentTimeMillis() + ahead.toMillis()).upgraded();
+    final MemoryMetadata group =
+            new MemoryMetadata(() -> System.currentTimeMillis() + ahead.toMillis()).upgradedTo(firstVersion());
 
     final List<String> repairs = new ArrayList<>();
     final BufferPool buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 4);
@@ -93,6 +99,14 @@ abstract class ObjectDataFixture {
             "",
             new MetricSet(),
             tiers.reads());
+    final KeyStore keyStore = new KeyStore(
+            metadata,
+            new RootKeys(
+                    List.of(new LocalRootKey(ClusterKey.make(new SecureRandom()), new SecureRandom())),
+                    RootKeys.Origin.CLUSTER),
+            "us-east-1",
+            InstantSource.system(),
+            new SecureRandom());
     final ObjectReader reader = new ObjectReader(metadata, places, buffers);
     final ObjectWriter writer = new ObjectWriter(
             places,
@@ -105,6 +119,11 @@ abstract class ObjectDataFixture {
     @AfterEach
     void everyBufferIsGivenBack() {
         buffers.requireNoneInUse();
+    }
+
+    /** The cluster version with which the test begins. */
+    int firstVersion() {
+        return KnownVersions.OWN.newest();
     }
 
     static final WrappingKey KEY = new WrappingKey(DataSeal.Wrapper.CUSTOMER, new byte[32], "");

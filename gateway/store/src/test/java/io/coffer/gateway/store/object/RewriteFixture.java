@@ -67,6 +67,7 @@ abstract class RewriteFixture extends CompressionFixture {
             buckets,
             writer,
             tiers,
+            keyStore,
             new LockSettings(),
             Runnable::run,
             () -> Instant.now().plus(ahead));

@@ -228,6 +228,7 @@ class SplitRewritesTest extends RewriteFixture {
                         buckets,
                         writer,
                         unaware,
+                        keyStore,
                         new LockSettings(),
                         Runnable::run,
                         InstantSource.system())

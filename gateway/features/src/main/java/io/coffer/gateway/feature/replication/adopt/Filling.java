@@ -129,7 +129,7 @@ record Filling(OldBucket old, ObjectVersion version, Pace pace, boolean forClien
         Upload upload = replicas.upload(object, version);
         Encryption method = upload.attributes().encryption();
         WriteEncryption encryption = method == null
-                ? old.site().encryption().none()
+                ? old.site().encryption().ofUnencryptedUpload()
                 : old.site().encryption().ofReplica(old.bucket(), method, true, null);
         Map<Integer, ObjectPart> arrived = replicas.parts(old.bucket(), upload).stream()
                 .collect(Collectors.toMap(ObjectPart::number, part -> part));

@@ -168,7 +168,7 @@ public record ReplicaReceiver(OwnSite site, boolean ofPair) {
                 Upload upload = replicas.upload(bucket, version, IdCodec.upload(head.getUpload()));
                 Encryption method = upload.attributes().encryption();
                 WriteEncryption encryption = method == null
-                        ? site.encryption().none()
+                        ? site.encryption().ofUnencryptedUpload()
                         : site.encryption().ofReplica(bucket, method, true, sender);
                 ObjectPart part = ObjectPart.fromMessage(head.getPart());
                 replicas.putPart(

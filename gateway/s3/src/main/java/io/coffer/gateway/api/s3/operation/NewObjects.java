@@ -212,7 +212,9 @@ public record NewObjects(
         ObjectAttributes kept = upload.attributes();
         boolean sameProtection = now.tags().equals(kept.tags())
                 && Objects.equals(now.acl(), kept.acl())
-                && (now.encryption() == null || Encryption.mayShare(now.encryption(), kept.encryption()));
+                && (now.encryption() == null
+                        || encryption.mayBeConverted(now.encryption())
+                        || Encryption.mayShare(now.encryption(), kept.encryption()));
         boolean sameDescription = lastingHeaders(now).equals(lastingHeaders(kept))
                 && lastingMetadata(now).equals(lastingMetadata(kept));
         if (!sameProtection || (keep == Keep.ALL && !sameDescription)) {

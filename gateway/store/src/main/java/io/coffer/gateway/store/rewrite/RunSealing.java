@@ -1,0 +1,132 @@
+package io.coffer.gateway.store.rewrite;
+
+import io.coffer.common.checksum.BlockChecksums;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealedLayout;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.PlaintextCommand;
+import io.coffer.common.metadata.rewrite.RunReplacement;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.extent.ExtentCopier;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.payload.BodySealer;
+import io.coffer.gateway.store.payload.DataSeal;
+import io.coffer.gateway.store.payload.RunOpener;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Encrypts the stored bytes of one run, and verifies the result by decrypting it with the keys and the seal that readers will use. Used by one thread. */
+final class RunSealing implements ExtentCopier.Recoding {
+    private final long plainLength;
+    private final BodySealer.Run run;
+    private final RunOpener opener;
+    private final BlockChecksums given = new BlockChecksums();
+    private final BlockChecksums opened = new BlockChecksums();
+
+    /** Collects one block of the copy, or its tags. */
+    private final ByteBuffer collected;
+
+    private ByteBuffer tags = ByteBuffer.allocate(0);
+    private long verified;
+
+    /** @param seal the seal that the run will have */
+    private RunSealing(KeyStore keys, BodySealer.Run run, Seal seal, long plainLength) throws RequestException {
+        this.plainLength = plainLength;
+        this.run = run;
+        this.collected = ByteBuffer.allocate((int) Math.min(length(), SealedLayout.BLOCK_BYTES));
+        try {
+            DataSeal decoded = DataSeal.of(seal);
+            this.opener = new RunOpener(keys.opening(null).open(decoded), decoded, plainLength);
+        } catch (GeneralSecurityException e) {
+            throw new RequestException(RequestError.INTERNAL_ERROR)
+                    .because("a new data key does not open: " + e.getMessage());
+        }
+    }
+
+    /** For the plaintext of an extent or of an entry of a pack. */
+    static RunSealing ofExtent(KeyStore keys, ExtentSlice plain) throws RequestException {
+        long length = plain.extentLength();
+        return new RunSealing(
+                keys,
+                keys.derivedSealer(plain.origin(), length).run(length),
+                Seal.derived(plain.origin(), length),
+                length);
+    }
+
+    /** Encrypts an inline run under its own data key. */
+    static PlaintextCommand.SealedInline ofInline(KeyStore keys, FoundRun found)
+            throws ChunkException, RequestException {
+        ByteBuffer plain = ((DataRun.InlineRun) found.stored()).bytes().duplicate();
+        BodySealer.Run run = keys.storeSealer().run(plain.remaining());
+        RunSealing sealing = new RunSealing(keys, run, run.seal(), plain.remaining());
+        ByteBuffer sealed = ByteBuffer.allocate((int) sealing.length());
+        for (ByteBuffer block = sealing.next(plain); block != null; block = sealing.next(plain)) {
+            sealed.put(block);
+        }
+        sealed.put(sealing.last()).flip();
+        sealing.verify(sealed.duplicate());
+        return new PlaintextCommand.SealedInline(
+                found.position(), RunReplacement.fingerprint(found.stored()), sealed, run.seal());
+    }
+
+    @Override
+    public long length() {
+        return SealedLayout.sealedLength(plainLength);
+    }
+
+    @Override
+    public @Nullable ByteBuffer next(ByteBuffer source) {
+        int start = source.position();
+        ByteBuffer block = run.next(source);
+        given.update(source.slice(start, source.position() - start));
+        return block;
+    }
+
+    @Override
+    public ByteBuffer last() {
+        tags = run.tags();
+        return tags.duplicate();
+    }
+
+    /** The blocks are decrypted with the tags in memory, which the copy must then have too. */
+    @Override
+    public void verify(ByteBuffer copy) throws ChunkException {
+        while (copy.hasRemaining()) {
+            int size = verified < plainLength
+                    ? (int) Math.min(SealedLayout.BLOCK_BYTES, plainLength - verified)
+                    : tags.remaining();
+            int take = Math.min(size - collected.position(), copy.remaining());
+            collected.put(copy.slice(copy.position(), take));
+            copy.position(copy.position() + take);
+            if (collected.position() == size) {
+                boolean holds = verified < plainLength
+                        ? opens(collected.flip())
+                        : collected.flip().equals(tags) && Arrays.equals(given.result(), opened.result());
+                if (!holds) {
+                    throw new ChunkException(
+                            ChunkError.CHECKSUM_MISMATCH, "the encrypted copy does not decrypt to the original");
+                }
+                verified += size;
+                collected.clear();
+            }
+        }
+    }
+
+    private boolean opens(ByteBuffer block) {
+        int number = (int) (verified / SealedLayout.BLOCK_BYTES);
+        try {
+            opener.open(block, number, tags.slice(number * SealedLayout.TAG_BYTES, SealedLayout.TAG_BYTES), block);
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+        opened.update(block);
+        return true;
+    }
+}
