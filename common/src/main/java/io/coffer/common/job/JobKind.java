@@ -31,6 +31,7 @@ public enum JobKind {
     CACHE_PURGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies purge requests to the delivery cache."),
     CERTIFICATE_REPORTS(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the expiry of the certificates of a process."),
+    CLUSTER_KEY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Repairs the key file of a metaserver or gateway."),
     CLUSTER_SETTINGS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies the settings that the cluster stores."),
     CONVERSION(
             Ownership.SHARE, Pause.ALLOWED, "", "Rewrites the objects of buckets whose protection policy was changed."),
@@ -80,6 +81,11 @@ public enum JobKind {
     INVENTORY(Ownership.SHARE, Pause.ALLOWED, "", "Writes the inventory reports of buckets."),
     JOB_LATENESS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Measures the lateness of the jobs of a process."),
     JOB_REPORTS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the status of the jobs of a process."),
+    KEY_STORE(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Checks the master keys, and rewraps them with a new encryption key."),
     KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),
     /**
      * It is late one day after each midnight UTC, and one day after a change of rules. A paused job becomes late even if no bucket has rules. Its

@@ -55,7 +55,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
 
     private CombinedProcess(
             CombinedConfig config, ProcessEnvironment environment, BiConsumer<String, RoleProcess> onStarted)
-            throws StartException {
+            throws StartException, IOException {
         this.config = config;
         this.environment = environment;
         this.onStarted = onStarted;
@@ -63,7 +63,12 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
         Set<String> awaited = process.readyAfterCatchUp()
                 ? process.roles().stream().map(role -> config.node(role).name()).collect(Collectors.toSet())
                 : Set.of();
-        this.local = new LocalRoles(process.roles(), new CatchUp(awaited));
+        this.local = new LocalRoles(
+                process.roles(),
+                new CatchUp(awaited),
+                process.roles().contains(Node.Role.GATEWAY)
+                        ? List.of(config.node(Node.Role.GATEWAY).keys())
+                        : List.of());
         this.parts = CLOSING_ORDER.stream()
                 .filter(process.roles()::contains)
                 .map(Part::new)

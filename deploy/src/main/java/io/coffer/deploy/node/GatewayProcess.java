@@ -108,7 +108,8 @@ public final class GatewayProcess implements RoleProcess {
                     null,
                     config.readFiles() ? ChunkClientOptions.DEFAULT.readingFiles() : ChunkClientOptions.DEFAULT));
             String policy = StartupRetry.until("no metaserver answers", new DefaultPolicy(metadata)::read);
-            requireIntactKey(node, metadata);
+            ClusterKey key = intactKey(node, metadata);
+            resources.add(scheduler.start(new ClusterKeyFile(node.keys()).job(key)));
             RoleContext context = node.context(
                     local.metadata(node.identity(), environment.removal(), metadata),
                     clock,
@@ -125,8 +126,8 @@ public final class GatewayProcess implements RoleProcess {
                             local.chunkStores(context.node(), stores),
                             map,
                             policy,
-                            EncryptionRoots.of(
-                                    config.encryption(), node.clusterKey(), RootKeys.Origin.CLUSTER, random)),
+                            key,
+                            EncryptionRoots.of(config.encryption(), key, RootKeys.Origin.CLUSTER, random)),
                     new GatewayRole.Health(
                             () -> stopping
                                     ? Optional.of("it is about to end")
@@ -147,7 +148,7 @@ public final class GatewayProcess implements RoleProcess {
                             node.identity().node(), metadata.watch().current(), end));
             Registration.register(new SystemGroup(metadata, clock, random), node.node(reachedAt.toString(), ""));
             awaitVolumes(map, local.isShared());
-            apply(declared, context, role, node.clusterKey(), local.isShared());
+            apply(declared, context, role, key, local.isShared());
             role.logStartNotes();
             started = true;
         } finally {
@@ -247,7 +248,7 @@ public final class GatewayProcess implements RoleProcess {
     }
 
     /** A gateway with a damaged key would seal new secrets, and that of the root account, so that no other node opens them. */
-    private static void requireIntactKey(JoinedNode node, RemoteMetadataClient metadata)
+    private static ClusterKey intactKey(JoinedNode node, RemoteMetadataClient metadata)
             throws StartException, InterruptedException {
         KeyChecks checks = StartupRetry.until("no metaserver answers", () -> {
             try {
@@ -256,8 +257,6 @@ public final class GatewayProcess implements RoleProcess {
                 return Optional.empty();
             }
         });
-        if (!checks.isClusterKey(node.clusterKey().bytes())) {
-            throw new StartException("keys/" + ClusterKey.FILE + " is damaged: replace it with that of a metaserver");
-        }
+        return node.clusterKey(key -> checks.isClusterKey(key.bytes()), List.of(), "");
     }
 }

@@ -19,6 +19,7 @@ import io.coffer.common.net.EventLoops;
 import io.coffer.common.relay.RelayClient;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRenewal;
+import io.coffer.common.rpc.ClusterKeyClient;
 import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinClient;
@@ -42,6 +43,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -237,14 +239,39 @@ public final class JoinedNode implements AutoCloseable {
         return directory.subdirectory(KEYS);
     }
 
-    /** Metaservers and gateways have it. */
-    ClusterKey clusterKey() throws StartException {
-        try {
-            return ClusterKey.load(keys())
-                    .orElseThrow(() -> new StartException("keys/" + ClusterKey.FILE + " is missing: bring it back"));
-        } catch (IOException e) {
-            throw new StartException("can't read keys/" + ClusterKey.FILE + ": " + e.getMessage(), e);
-        }
+    /**
+     * Reads the cluster key of a metaserver or gateway, and replaces a file that fails the test.
+     *
+     * @param copies the key directories of the host's other roles
+     * @param own the address of this metaserver, which does not listen yet; empty for a gateway
+     */
+    ClusterKey clusterKey(Predicate<ClusterKey> test, List<FileSystem> copies, String own)
+            throws StartException, InterruptedException {
+        List<HostPort> others = metaservers.all().stream()
+                .filter(other -> !other.toString().equals(own))
+                .toList();
+        return new ClusterKeyFile(keys()).open(test, copies, isRight -> fetchKey(others, isRight));
+    }
+
+    /** Returns empty when all have answered, and none with a key that passes the test. */
+    private Optional<ClusterKey> fetchKey(List<HostPort> others, Predicate<ClusterKey> isRight)
+            throws StartException, InterruptedException {
+        String failure = "keys/" + ClusterKey.FILE
+                + " is damaged or missing, and no metaserver answers: start the others, or copy the file from one";
+        return StartupRetry.until(failure, () -> {
+            boolean allAnswered = true;
+            for (HostPort other : others) {
+                try {
+                    Optional<ClusterKey> key = ClusterKeyClient.ask(other, tls).filter(isRight);
+                    if (key.isPresent()) {
+                        return Optional.of(key);
+                    }
+                } catch (IOException e) {
+                    allAnswered = false;
+                }
+            }
+            return allAnswered ? Optional.of(Optional.<ClusterKey>empty()) : Optional.<Optional<ClusterKey>>empty();
+        });
     }
 
     /** Connections to metaservers, with this node's certificate. */
@@ -281,13 +308,12 @@ public final class JoinedNode implements AutoCloseable {
 
     /** The dependencies of a gateway on this node. */
     GatewayRole.Parts gatewayParts(
-            ChunkStores stores, Supplier<ClusterMap> map, String defaultPolicy, RootKeys rootKeys)
-            throws StartException {
+            ChunkStores stores, Supplier<ClusterMap> map, String defaultPolicy, ClusterKey key, RootKeys rootKeys) {
         return new GatewayRole.Parts(
                 stores,
                 map,
                 defaultPolicy,
-                clusterKey(),
+                key,
                 rootKeys,
                 directory,
                 new RelayClient(identity().node(), connector(), map, mapChanged),

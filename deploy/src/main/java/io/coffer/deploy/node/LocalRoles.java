@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
@@ -46,6 +47,7 @@ public final class LocalRoles {
 
     private final List<Node.Role> roles;
     private final CatchUp catchUp;
+    private final List<FileSystem> gatewayKeys;
     private final CompletableFuture<Sponsor> sponsor = new CompletableFuture<>();
     private final CompletableFuture<MetaServer> metaserver = new CompletableFuture<>();
     private final Map<NodeId, Metrics> metrics = new ConcurrentHashMap<>();
@@ -56,14 +58,22 @@ public final class LocalRoles {
 
     private record Dataserver(JoinedNode node, NodeId id, ChunkStore chunks) {}
 
-    /** @param roles those of the process, of which the first invites the others; may be empty if there is only one */
-    LocalRoles(List<Node.Role> roles, CatchUp catchUp) {
+    /**
+     * @param roles those of the process, of which the first invites the others; may be empty if there is only one
+     * @param gatewayKeys the key directory of the process's gateway, if it has one
+     */
+    LocalRoles(List<Node.Role> roles, CatchUp catchUp, List<FileSystem> gatewayKeys) {
+        this.gatewayKeys = List.copyOf(gatewayKeys);
         this.roles = List.copyOf(roles);
         this.catchUp = catchUp;
     }
 
     CatchUp catchUp() {
         return catchUp;
+    }
+
+    List<FileSystem> gatewayKeys() {
+        return gatewayKeys;
     }
 
     boolean isShared() {

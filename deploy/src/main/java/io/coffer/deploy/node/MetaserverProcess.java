@@ -102,7 +102,10 @@ public final class MetaserverProcess implements RoleProcess {
             ConfiguredToken.checkCluster(
                     config.node(), node.identity(), meta.storedMap().orElse(ClusterMap.EMPTY));
             checkRaftAddress(meta, node.identity().node(), raft);
-            ClusterKey key = node.clusterKey();
+            ClusterKey key = node.clusterKey(
+                    candidate -> opensAuthority(meta, candidate, random),
+                    environment.local().gatewayKeys(),
+                    reachedAt);
             node.renewBy(storedAuthority(meta, key, random), random);
             requireStillMember(node, meta, node.seedAddresses());
             meta.joinCluster(
@@ -123,7 +126,7 @@ public final class MetaserverProcess implements RoleProcess {
             ClusterVersion.await(metadata, config.node().directory());
             DefaultPolicy policies = new DefaultPolicy(metadata);
             if (config.initialize()) {
-                found(node, policies, metadata, random);
+                found(node, key, policies, metadata, random);
             }
             String policy = StartupRetry.until("the metadata groups have no leader", policies::read);
 
@@ -133,12 +136,13 @@ public final class MetaserverProcess implements RoleProcess {
             GatewayRole gateway = new GatewayRole(
                     context,
                     config.gateway(),
-                    node.gatewayParts(stores, map, policy, RootKeys.NONE),
+                    node.gatewayParts(stores, map, policy, key, RootKeys.NONE),
                     new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> true));
-            this.made = rootKey(node, gateway.gateway(), metadata, environment.variables(), random);
+            this.made = rootKey(node, key, gateway.gateway(), metadata, environment.variables(), random);
             HostKey hostKey = new HostKey(
                     node.node(reachedAt, raft), node.keys(), gateway.gateway().accounts(), random);
             resources.add(context.scheduler().start(hostKey.begin()));
+            resources.add(context.scheduler().start(new ClusterKeyFile(node.keys()).job(key)));
             MetaserverRole role = new MetaserverRole(context, meta, map);
             role.startJobs(
                     stores,
@@ -190,8 +194,12 @@ public final class MetaserverProcess implements RoleProcess {
         refuseAmidRecovery(config.node());
         WallClock clock = environment.clock();
         return JoinedNode.open(config.node(), hosts, clock, random, keys -> {
-            if (NodeIdentity.load(keys).isEmpty()) {
+            Optional<NodeIdentity> founded = NodeIdentity.load(keys);
+            if (founded.isEmpty()) {
                 ConfiguredToken.refuseFounding(config.node());
+            } else if (founded.get().role() == Node.Role.METASERVER) {
+                // Its cluster key may be damaged or missing, and is replaced when the store is open.
+                return founded.get();
             }
             return foundation(keys, clock, random).found(hosts).identity();
         });
@@ -254,6 +262,16 @@ public final class MetaserverProcess implements RoleProcess {
         }
     }
 
+    /** A server that has not stored the authority accepts any key. */
+    private static boolean opensAuthority(MetaServer meta, ClusterKey key, SecureRandom random) {
+        try {
+            var _ = storedAuthority(meta, key, random);
+            return true;
+        } catch (StartException e) {
+            return false;
+        }
+    }
+
     /** Reads the certificate authority from this server's own state, because no other server may be running yet. */
     private static Optional<CertificateAuthority> storedAuthority(MetaServer meta, ClusterKey key, SecureRandom random)
             throws StartException {
@@ -268,14 +286,15 @@ public final class MetaserverProcess implements RoleProcess {
     }
 
     /** Hands the certificate authority to the system group and decides the default policy, unless that was done. */
-    private void found(JoinedNode node, DefaultPolicy policies, MetadataClient metadata, SecureRandom random)
+    private void found(
+            JoinedNode node, ClusterKey key, DefaultPolicy policies, MetadataClient metadata, SecureRandom random)
             throws StartException, InterruptedException {
         FirstMetaserver foundation = foundation(node.keys(), node.clock(), random);
         StartupRetry.until("the system group has no leader", () -> {
             try {
-                foundation.handOver(metadata, node.clusterKey());
+                foundation.handOver(metadata, key);
                 if (!policies.isDecided(node.clock().millis(), random)) {
-                    new DiskBackups(metadata, node.clusterKey().sealer(random), node.clock()::now).switchOn();
+                    new DiskBackups(metadata, key.sealer(random), node.clock()::now).switchOn();
                 }
                 return policies.decide(
                                 config.founding().protection(),
@@ -294,6 +313,7 @@ public final class MetaserverProcess implements RoleProcess {
 
     private Optional<RootCredentials> rootKey(
             JoinedNode node,
+            ClusterKey key,
             Gateway gateway,
             MetadataClient metadata,
             Map<String, String> environment,
@@ -303,7 +323,7 @@ public final class MetaserverProcess implements RoleProcess {
             RootAccountKey.ensure(gateway, metadata, environment);
             return Optional.empty();
         }
-        if (RootCredentials.given(environment).isEmpty() && RootAccountKey.exists(metadata, node.clusterKey())) {
+        if (RootCredentials.given(environment).isEmpty() && RootAccountKey.exists(metadata, key)) {
             return Optional.empty();
         }
         RootCredentials root = RootCredentials.find(environment, node.keys(), random);

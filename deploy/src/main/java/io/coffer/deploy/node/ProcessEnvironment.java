@@ -17,6 +17,6 @@ public record ProcessEnvironment(
         Map<String, String> variables, WallClock clock, RemovedNodeExit removal, LocalRoles local) {
     /** For a process with one role. */
     public ProcessEnvironment(Map<String, String> variables, WallClock clock, RemovedNodeExit removal) {
-        this(variables, clock, removal, new LocalRoles(List.of(), new CatchUp(Set.of())));
+        this(variables, clock, removal, new LocalRoles(List.of(), new CatchUp(Set.of()), List.of()));
     }
 }

@@ -29,6 +29,8 @@ import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.MetaserverRole;
 import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.core.audit.AuditTrail;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.kms.KeyStoreException;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.background.ClusterBootstrap;
@@ -189,6 +191,9 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             auditTrail.mirrorWith(audit::follow);
             gateway.gateway().accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
             storeKeys.noteRoot(root);
+            if (accepted.lostKey()) {
+                replaceLostKeys(gateway);
+            }
             context.metrics().observeMap(gateway::map);
             dataserver.startJobs(
                     data,
@@ -243,6 +248,14 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     public static CofferServer start(ServerConfig config, Map<String, String> environment, AcceptedLosses accepted)
             throws StartException, InterruptedException {
         return start(config, environment, accepted, Optional.empty());
+    }
+
+    private static void replaceLostKeys(GatewayRole gateway) throws StartException {
+        try {
+            gateway.gateway().keyStore().replaceLost();
+        } catch (RequestException | KeyStoreException e) {
+            throw new StartException("can't replace the lost master keys: " + e.getMessage(), e);
+        }
     }
 
     private static CofferServer start(

@@ -232,16 +232,15 @@ final class ClusterBackupTest {
     }
 
     @Test
-    void aGatewayWithADamagedKeyDoesNotStart() throws Exception {
+    void aGatewayWithADamagedKeyGetsItFromTheCluster() throws Exception {
         cluster.stopLast();
         Path file = temp.resolve("gate/keys/cluster.key");
         byte[] damaged = Files.readAllBytes(file);
         damaged[0] ^= 1;
         Files.write(file, damaged);
-        assertThatThrownBy(() -> cluster.startGateway("")).hasMessageContaining("keys/cluster.key is damaged");
 
-        Files.write(file, Files.readAllBytes(temp.resolve("meta/keys/cluster.key")));
         cluster.startGateway("");
+        assertThat(file).hasSameBinaryContentAs(temp.resolve("meta/keys/cluster.key"));
         readAll();
     }
 

@@ -95,7 +95,7 @@ final class AdminRoutes {
                 parts.outbound(),
                 parts.sealer().sealer());
         ClusterRoutes.OwnProcess own = new ClusterRoutes.OwnProcess(
-                settings.version(), parts.readiness(), parts.copied(), parts.authority(), authenticator);
+                settings.version(), store.readiness, parts.copied(), parts.authority(), authenticator);
         AdminScopeCheck reach = new AdminScopeCheck(admin);
         Callers callers = new Callers(admin, reach, store.keys, access.authorizer);
 

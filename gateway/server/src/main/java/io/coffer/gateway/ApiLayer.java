@@ -120,7 +120,7 @@ final class ApiLayer {
                 parts.clock());
         serving = serving();
         health = new HealthService(
-                parts.readiness(),
+                store.readiness,
                 settings.console().metricsFrom().isEmpty()
                         ? () -> PublicMetrics.of(parts.metrics().get())
                         : parts.metrics());
@@ -304,7 +304,7 @@ final class ApiLayer {
                 access.audit,
                 parts.clock(),
                 parts.secrets()));
-        return new MinioRequests(admin, admin::isOfNoBucket, access.hosts, parts.readiness());
+        return new MinioRequests(admin, admin::isOfNoBucket, access.hosts, store.readiness);
     }
 
     private PairService pair(boolean atAdminAddress) {

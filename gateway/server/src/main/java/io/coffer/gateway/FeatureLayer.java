@@ -62,6 +62,8 @@ import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.bucket.RecoveryWindows;
 import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
+import io.coffer.gateway.store.kms.KeyStoreWatch;
+import io.coffer.gateway.store.kms.RootKeyPoll;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.WorkAssignment;
 import io.coffer.gateway.store.residency.Residency;
@@ -137,6 +139,7 @@ final class FeatureLayer implements Measured {
         // Without an encryption key nothing can be unwrapped, so other gateways do the rewraps.
         if (store.keys.hasRootKey()) {
             jobs.add(at -> rewraps.job(at.self()));
+            jobs.add(_ -> new KeyStoreWatch(store.keys, Ticker.SYSTEM).loadAndFollow());
         }
 
         // Gateway.startJobs starts the access logs itself, because they are closed last.
@@ -185,6 +188,7 @@ final class FeatureLayer implements Measured {
                 parts.outbound().configured(),
                 clock)));
         inspection = Inspection.of(parts.local(), parts.sealer().sealer());
+        store.keys.shareWith(new RootKeyPoll(parts.roots(), inspection.peers()));
         scrapes = new Scrapes(
                 new ScrapeToken(metadata, parts.sealer().sealer(), clock),
                 new ScrapeTargets(inspection.peers(), parts.map()),

@@ -52,6 +52,7 @@ import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.bucket.LockBounds;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
+import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.metadata.RequestDeadline;
@@ -235,6 +236,10 @@ public final class Gateway implements Measured {
 
     public KeystoneLogins keystone() {
         return access.cloud;
+    }
+
+    public KeyStore keyStore() {
+        return store.keys;
     }
 
     public LockBounds locks() {

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 
 /** Wires the layer {@code store}: metadata, objects, buckets and keys, without HTTP. */
 final class StoreLayer {
@@ -51,6 +52,10 @@ final class StoreLayer {
     final Tiers tiers;
     final KeyStore keys;
     final RootKeyWatch rootKeys;
+
+    /** The reason why requests cannot be served now; empty if they can. */
+    final Supplier<Optional<String>> readiness;
+
     private final ChunkStores stores;
 
     StoreLayer(Gateway.Settings settings, Gateway.Parts parts) {
@@ -78,6 +83,7 @@ final class StoreLayer {
         buckets = new BucketCache(metadata, clock);
         documents = new BucketDocuments(metadata, buckets);
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
+        readiness = () -> parts.readiness().get().or(keys::notReady);
         objects = new ObjectService(
                 metadata,
                 reader,

@@ -201,14 +201,24 @@ public final class NodeAdmission implements Admissions {
         } catch (CertificateException e) {
             return CompletableFuture.failedFuture(e);
         }
+        return authorityFor(caller).thenApply(issuer -> issue(issuer, key, caller, hosts));
+    }
+
+    /** Gives the cluster key again to a node of the map whose role got it when it joined. Opening the authority proves that this copy is intact. */
+    public CompletableFuture<ClusterKey> clusterKey(PeerIdentity caller) {
+        return authorityFor(caller)
+                .thenApply(_ -> keyFor(caller.role())
+                        .orElseThrow(() -> refused(Refusal.INVALID_ARGUMENT, "the cluster key is not for " + caller)));
+    }
+
+    private CompletableFuture<CertificateAuthority> authorityFor(PeerIdentity caller) {
         return map().thenCompose(map -> {
-                    Node node = map.nodes().get(caller.node());
-                    if (node == null || node.role() != caller.role()) {
-                        throw refused(Refusal.NO_SUCH_NODE, caller + " is not on the cluster's map");
-                    }
-                    return authority.read();
-                })
-                .thenApply(issuer -> issue(issuer, key, caller, hosts));
+            Node node = map.nodes().get(caller.node());
+            if (node == null || node.role() != caller.role()) {
+                throw refused(Refusal.NO_SUCH_NODE, caller + " is not on the cluster's map");
+            }
+            return authority.read();
+        });
     }
 
     private CompletableFuture<ClusterMap> map() {

@@ -17,7 +17,7 @@ import java.security.cert.CertificateEncodingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Renewal of certificates, for nodes of the cluster. Thread-safe. */
+/** Renews the certificates of the cluster's nodes, and replaces their damaged copies of the cluster key. Thread-safe. */
 public final class CertificatesService extends CertificatesGrpc.CertificatesImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(CertificatesService.class);
 
@@ -34,6 +34,10 @@ public final class CertificatesService extends CertificatesGrpc.CertificatesImpl
             caller = CallerIdentity.current();
         } catch (StatusRuntimeException e) {
             answer.onError(e);
+            return;
+        }
+        if (request.getClusterKeyOnly()) {
+            giveClusterKey(caller, answer);
             return;
         }
         if (request.getHostsCount() > CertificateAuthority.MAX_HOSTS
@@ -61,6 +65,25 @@ public final class CertificatesService extends CertificatesGrpc.CertificatesImpl
                         answer.onError(status);
                     }
                 });
+    }
+
+    private void giveClusterKey(PeerIdentity caller, StreamObserver<RenewResponse> answer) {
+        admission.clusterKey(caller).whenComplete((key, failure) -> {
+            if (failure == null) {
+                LOG.warn("{} has asked for the cluster key again, and gets it", caller);
+                answer.onNext(RenewResponse.newBuilder()
+                        .setClusterKey(ByteString.copyFrom(key.bytes()))
+                        .build());
+                answer.onCompleted();
+            } else {
+                var status = Failures.toStatus(failure);
+                LOG.warn(
+                        "{} did not get the cluster key: {}",
+                        caller,
+                        status.getStatus().getDescription());
+                answer.onError(status);
+            }
+        });
     }
 
     private static RenewResponse response(Issued issued) {

@@ -15,6 +15,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand.DeleteToken;
 import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
+import io.coffer.common.rpc.ClusterKeyClient;
 import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinClient.Applicant;
@@ -43,6 +44,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,6 +54,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes that join, over TLS on the loopback, a cluster whose system group has one peer. */
 final class JoinTest {
@@ -124,6 +128,20 @@ final class JoinTest {
         assertThat(NodeIdentity.load(keys)).contains(joined);
         assertThat(ClusterKey.load(keys)).contains(cluster.founded.clusterKey());
         assertThat(keys.list("")).containsExactly("cluster.key", "node.pem");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GATEWAY", "DATASERVER"})
+    void theClusterKeyIsGivenAgainOnlyToAMemberThatHadIt(Node.Role role) throws Exception {
+        NodeIdentity joined = cluster.join(keys, cluster.invite(role), role);
+        ClusterTls tls = new ClusterTls(() -> joined);
+        assertThat(ClusterKeyClient.ask(cluster.address, tls))
+                .as("not on the map")
+                .isEmpty();
+
+        cluster.register(joined.node(), role, "node-" + joined.node());
+        assertThat(ClusterKeyClient.ask(cluster.address, tls))
+                .isEqualTo(Optional.of(cluster.founded.clusterKey()).filter(_ -> role == Node.Role.GATEWAY));
     }
 
     @Test
@@ -368,6 +386,12 @@ final class JoinTest {
             fails(
                     Status.Code.UNAUTHENTICATED,
                     () -> CertificatesGrpc.newBlockingStub(channel).renew(RenewRequest.getDefaultInstance()));
+            fails(
+                    Status.Code.UNAUTHENTICATED,
+                    () -> CertificatesGrpc.newBlockingStub(channel)
+                            .renew(RenewRequest.newBuilder()
+                                    .setClusterKeyOnly(true)
+                                    .build()));
             fails(
                     Status.Code.INVALID_ARGUMENT,
                     () -> JoinGrpc.newBlockingStub(channel).join(JoinRequest.getDefaultInstance()));

@@ -31,7 +31,7 @@ public enum AlarmKind {
      * {@code DISK_NEARLY_FULL} instead.
      */
     DISK_FULL(Severity.CRITICAL),
-    /** A gateway cannot use an encryption key, usually because of [Vault](docs/use/encryption.md#vault). */
+    /** A gateway cannot unwrap a master key, or cannot use an encryption key, usually because of [Vault](docs/use/encryption.md#vault). */
     ROOT_KEY_UNUSABLE(Severity.CRITICAL),
     /**
      * A certificate has expired. Coffer watches those of the gateways' HTTPS ports, of custom domains and of the cluster's authority, and the node

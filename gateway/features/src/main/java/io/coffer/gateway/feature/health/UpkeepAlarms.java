@@ -198,6 +198,14 @@ final class UpkeepAlarms {
         }
     }
 
+    private static String remedyOfStop(JobStatus job) {
+        return switch (job.kind()) {
+            case PAIRING -> "Remove the cause, because these objects would be lost with this site.";
+            case KEY_STORE -> "Give every gateway the same encryption key, and remove the hosts that will not return.";
+            default -> "Remove the cause, or have the bucket's owner store the configuration again or remove it.";
+        };
+    }
+
     private static String listOfStops(JobStatus job) {
         String command = switch (job.kind()) {
             case REPLICATION -> "replication status";
@@ -220,10 +228,7 @@ final class UpkeepAlarms {
                         .of(
                                 job.kind().label() + " on " + Wording.of(node),
                                 job.stopped(),
-                                (job.kind() == JobKind.PAIRING
-                                                ? "Remove the cause, because these objects would be lost with this site."
-                                                : "Remove the cause, or have the bucket's owner store the configuration again or remove it.")
-                                        + listOfStops(job))
+                                remedyOfStop(job) + listOfStops(job))
                         .at(node));
             }
             long lateHours = Duration.ofSeconds(job.lateSeconds()).toHours();
@@ -241,6 +246,12 @@ final class UpkeepAlarms {
     }
 
     private static Alarm failing(JobStatus job, String node) {
+        if (job.kind() == JobKind.KEY_STORE) {
+            return AlarmKind.ROOT_KEY_UNUSABLE.of(
+                    job.kind().label() + " on " + node,
+                    Wording.sentence("the last step failed: " + job.lastError()),
+                    "Configure the encryption key that wrapped the master keys, and do not restart other gateways until then.");
+        }
         return job.kind() == JobKind.ROOT_KEY_WATCH
                 ? AlarmKind.ROOT_KEY_UNUSABLE.of(
                         node,

@@ -435,6 +435,10 @@ final class AlarmsTest extends AdminFixture {
                         _ ->
                                 "1\nrewrap\tFAILING\t1\t0\t0\t0\t1\tno key\nroot-key-watch\tFAILING\t1\t0\t0\t0\t1\tsealed\nkey-usage\tIDLE\t1\t0\t0\t0\t1\tearlier\n");
         expect(AlarmKind.ROOT_KEY_UNUSABLE, AlarmKind.JOB_FAILING);
+        NamedValue.ofText(metadata, ValueNames.JOB_REPORT + GATEWAY)
+                .update(_ -> "1\nkey-store\tFAILING\t1\t0\t0\t0\t1\tno key\n");
+        assertThat(expect(AlarmKind.ROOT_KEY_UNUSABLE).get("problem").asString())
+                .contains("no key");
     }
 
     @Test
@@ -451,6 +455,9 @@ final class AlarmsTest extends AdminFixture {
         NamedValue.ofText(metadata, ValueNames.JOB_REPORT + GATEWAY)
                 .update(_ -> "1\nevent-delivery\tIDLE\t1\t0\t0\t0\t0\t\t0\tThe work for the bucket logs waits.\n");
         assertThat(expect(AlarmKind.WORK_STOPPED).get("remedy").asString()).contains("'coffer admin event backlog'");
+        NamedValue.ofText(metadata, ValueNames.JOB_REPORT + GATEWAY)
+                .update(_ -> "1\nkey-store\tIDLE\t1\t0\t0\t0\t0\t\t0\tThe work for the bucket logs waits.\n");
+        assertThat(expect(AlarmKind.WORK_STOPPED).get("remedy").asString()).contains("the same encryption key");
     }
 
     @Test

@@ -44,6 +44,11 @@ public enum BuiltInKey {
         return STORE.is(key) || CONVERTED.is(key);
     }
 
+    /** Whether a key encrypts the uploads that name none. */
+    static boolean isDefault(MasterKey key) {
+        return STORE.is(key) || MANAGED.is(key);
+    }
+
     /** Whether an alias is for keys that nobody makes. */
     static boolean reserves(String alias) {
         return alias.startsWith("alias/aws/") || alias.startsWith("alias/coffer/");

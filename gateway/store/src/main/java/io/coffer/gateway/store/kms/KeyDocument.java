@@ -55,6 +55,11 @@ final class KeyDocument {
         return seen.askedMillis != Long.MIN_VALUE && age >= 0 && age < MAX_AGE_MILLIS ? seen.keys : find();
     }
 
+    /** The keys as they were last read or changed; empty before that. It never waits. */
+    List<MasterKey> lastSeen() {
+        return last.keys;
+    }
+
     /** The keys as they are now. */
     List<MasterKey> find() throws RequestException {
         long now = clock.millis();

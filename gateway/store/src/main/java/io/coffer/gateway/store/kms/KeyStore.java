@@ -11,21 +11,20 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStoreException.Reason;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.BodySealer;
-import io.coffer.gateway.store.payload.DataKey;
 import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.WrappingKey;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +42,9 @@ public final class KeyStore {
 
     private static final int MAX_DESCRIPTION = 200;
 
+    /** The longest wait of a request for another one that creates a built-in key. */
+    private static final Duration CREATION_PATIENCE = Duration.ofSeconds(15);
+
     private final MetadataService metadata;
     private final KeyDocument document;
     private final RootKeys roots;
@@ -50,6 +52,8 @@ public final class KeyStore {
     private final InstantSource clock;
     private final SecureRandom random;
     private final OpenKeys open = new OpenKeys(Ticker.SYSTEM);
+    private final Lock creation = new ReentrantLock();
+    private final RootWrapping underRoot;
 
     /** @param region that keys' ARNs name */
     public KeyStore(MetadataService metadata, RootKeys roots, String region, InstantSource clock, SecureRandom random) {
@@ -59,6 +63,12 @@ public final class KeyStore {
         this.region = region;
         this.clock = clock;
         this.random = random;
+        this.underRoot = new RootWrapping(metadata, document, roots, clock, random);
+    }
+
+    /** Call it before the first request. Without it, this gateway counts as the only one. */
+    public void shareWith(RootKeyPoll gateways) {
+        underRoot.shareWith(gateways);
     }
 
     /** Whether this process has an encryption key, without which there are no keys. */
@@ -152,7 +162,13 @@ public final class KeyStore {
         if (known.isPresent()) {
             return known.get();
         }
+        // The first uploads come together, and would otherwise use up each other's attempts to write the key store.
+        lockCreation();
         try {
+            known = builtIn(document.lastSeen(), which);
+            if (known.isPresent()) {
+                return known.get();
+            }
             MasterKey made = which == BuiltInKey.CONVERTED
                     ? makeConverted()
                     : make(NOBODY, which.alias(), which.description(), which.users());
@@ -161,18 +177,21 @@ public final class KeyStore {
         } catch (KeyStoreException e) {
             LOG.error("cannot create the key {}: {}", which.alias(), e.getMessage());
             throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        } finally {
+            creation.unlock();
         }
     }
 
     /** Every gateway makes the same key, also after the restore of a backup that lacks it. */
-    private MasterKey makeConverted() throws KeyStoreException {
+    private MasterKey makeConverted() throws RequestException, KeyStoreException {
         if (!hasRootKey() || !(roots.keys().getLast() instanceof LocalRootKey clusterKey)) {
             throw new KeyStoreException(Reason.NO_ROOT_KEY, "this process does not have the cluster key");
         }
         BuiltInKey which = BuiltInKey.CONVERTED;
         UUID id = DataSeal.Wrapper.DERIVING.id();
         long now = clock.millis();
-        List<MasterKey.Version> versions = List.of(wrapped(id, 1, now, clusterKey.convertedKey()));
+        List<MasterKey.Version> versions =
+                List.of(RootWrapping.wrapped(underRoot.commonRoot(), id, 1, now, clusterKey.convertedKey()));
         return new MasterKey(
                 id, NOBODY, region, which.description(), which.alias(), true, now, versions, 1, which.users());
     }
@@ -184,6 +203,17 @@ public final class KeyStore {
      */
     public BodySealer derivedSealer(long origin, long length) throws RequestException {
         return wrapping(DataSeal.Wrapper.DERIVING, "").derivedSealer(origin, length, random);
+    }
+
+    private void lockCreation() throws RequestException {
+        try {
+            if (creation.tryLock(CREATION_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
     }
 
     private static Optional<MasterKey> builtIn(List<MasterKey> keys, BuiltInKey which) {
@@ -270,21 +300,7 @@ public final class KeyStore {
 
     private WrappingKey unwrap(MasterKey key, MasterKey.Version version, String context) throws RequestException {
         DataSeal.Wrapper name = new DataSeal.Wrapper(key.id(), version.number());
-        return new WrappingKey(name, open.get(name, () -> unwrap(key.id(), version)), context);
-    }
-
-    private byte[] unwrap(UUID id, MasterKey.Version version) throws IOException, GeneralSecurityException {
-        for (RootKey root : roots.keys()) {
-            if (root.name().equals(version.root())) {
-                return root.unwrap(of(id, version.number()), version.wrapped());
-            }
-        }
-        throw new GeneralSecurityException(
-                "it was wrapped with the encryption key " + version.root() + ", which isn't here");
-    }
-
-    private static String of(UUID id, int version) {
-        return "key-store:" + id + "/" + version;
+        return new WrappingKey(name, open.get(name, () -> underRoot.unwrap(key.id(), version)), context);
     }
 
     // Changes
@@ -324,7 +340,7 @@ public final class KeyStore {
     public void createLike(UUID id, Function<List<MasterKey.Version>, MasterKey> definition)
             throws RequestException, KeyStoreException {
         requireOffered();
-        MasterKey made = definition.apply(List.of(version(id, 1, clock.millis())));
+        MasterKey made = definition.apply(List.of(underRoot.version(underRoot.commonRoot(), id, 1, clock.millis())));
         document.change(keys -> {
             if (BuiltInKey.isOne(made)
                     || keys.stream()
@@ -342,7 +358,16 @@ public final class KeyStore {
         UUID id = randomId();
         long now = clock.millis();
         return new MasterKey(
-                id, account, region, description, alias, true, now, List.of(version(id, 1, now)), 1, users);
+                id,
+                account,
+                region,
+                description,
+                alias,
+                true,
+                now,
+                List.of(underRoot.version(underRoot.commonRoot(), id, 1, now)),
+                1,
+                users);
     }
 
     private void requireOffered() throws RequestException, KeyStoreException {
@@ -363,25 +388,6 @@ public final class KeyStore {
         return new UUID(words.getLong(), words.getLong());
     }
 
-    private MasterKey.Version version(UUID id, int number, long now) throws KeyStoreException {
-        byte[] key = new byte[DataKey.BYTES];
-        random.nextBytes(key);
-        return wrapped(id, number, now, key);
-    }
-
-    private MasterKey.Version wrapped(UUID id, int number, long created, byte[] key) throws KeyStoreException {
-        if (!hasRootKey()) {
-            throw new KeyStoreException(
-                    Reason.NO_ROOT_KEY, "no encryption key is configured here, without which no key can be kept");
-        }
-        RootKey root = roots.keys().getFirst();
-        try {
-            return new MasterKey.Version(number, created, root.name(), root.wrap(of(id, number), key));
-        } catch (IOException e) {
-            throw new KeyStoreException(Reason.UNAVAILABLE, String.valueOf(e.getMessage()));
-        }
-    }
-
     private static List<MasterKey> with(List<MasterKey> keys, MasterKey made) {
         List<MasterKey> all = new ArrayList<>(keys);
         all.add(made);
@@ -391,13 +397,14 @@ public final class KeyStore {
     /** Gives a key another version, which wraps from now on. Those before it go on to open what they have wrapped. */
     public MasterKey rotate(UUID id) throws RequestException, KeyStoreException {
         long now = clock.millis();
+        RootKey root = underRoot.commonRoot();
         return replace(id, key -> {
             if (BuiltInKey.CONVERTED.is(key)) {
                 throw new KeyStoreException(
                         Reason.BUILT_IN, "the key of converted data can't be rotated, because restores depend on it");
             }
             List<MasterKey.Version> versions = new ArrayList<>(key.versions());
-            versions.add(version(id, key.newest().number() + 1, now));
+            versions.add(underRoot.version(root, id, key.newest().number() + 1, now));
             return key.withVersions(versions);
         });
     }
@@ -456,34 +463,32 @@ public final class KeyStore {
         return changed.stream().filter(key -> key.id().equals(id)).findFirst().orElseThrow();
     }
 
-    /**
-     * Wraps every key anew with the encryption key of today, so that those before it can be forgotten. Data and its keys stay as they are.
-     *
-     * @return versions of keys that were wrapped
-     */
-    public int rewrap() throws RequestException, KeyStoreException {
-        Set<String> done = new HashSet<>();
-        document.change(keys -> {
-            done.clear();
-            List<MasterKey> all = new ArrayList<>(keys.size());
-            for (MasterKey key : keys) {
-                List<MasterKey.Version> versions = new ArrayList<>();
-                for (MasterKey.Version version : key.versions()) {
-                    versions.add(rewrapped(key.id(), version));
-                    done.add(of(key.id(), version.number()));
-                }
-                all.add(key.withVersions(versions));
-            }
-            return all;
-        });
-        return done.size();
+    // The encryption key
+
+    /** Says so if this process lacks the encryption key that the key store was last seen to use. It never waits. */
+    public Optional<String> notReady() {
+        return underRoot.notReady();
     }
 
-    private MasterKey.Version rewrapped(UUID id, MasterKey.Version version) throws KeyStoreException {
-        try {
-            return wrapped(id, version.number(), version.createdMillis(), unwrap(id, version));
-        } catch (IOException | GeneralSecurityException e) {
-            throw new KeyStoreException(Reason.UNAVAILABLE, "key " + id + ": " + e.getMessage());
+    /**
+     * Wraps all master keys again with the first encryption key, as the rotation of a key inside Vault requires. Data and data keys do not change.
+     *
+     * @return the number of versions that were wrapped
+     */
+    public int rewrap() throws RequestException, KeyStoreException {
+        return underRoot.rewrap();
+    }
+
+    RootWrapping rootWrapping() {
+        return underRoot;
+    }
+
+    /** Lets uploads continue after an operator has accepted the loss of an encryption key. The objects under the lost key stay unreadable. */
+    public void replaceLost() throws RequestException, KeyStoreException {
+        for (MasterKey key : keys()) {
+            if (BuiltInKey.isDefault(key) && roots.named(key.newest().root()).isEmpty()) {
+                var _ = rotate(key.id());
+            }
         }
     }
 }

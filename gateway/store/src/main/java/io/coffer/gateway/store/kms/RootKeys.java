@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.kms;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The encryption keys of a store.
@@ -13,6 +14,10 @@ public record RootKeys(List<RootKey> keys, Origin origin) {
 
     public RootKeys {
         keys = List.copyOf(keys);
+    }
+
+    Optional<RootKey> named(String name) {
+        return keys.stream().filter(key -> key.name().equals(name)).findFirst();
     }
 
     /** The source of the key that wraps. Below cluster version 9, it decides which objects are encrypted. */
