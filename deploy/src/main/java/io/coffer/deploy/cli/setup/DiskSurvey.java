@@ -26,7 +26,9 @@ import java.util.stream.Stream;
  * systems below {@code /disks}, and it plans to format a disk only if its serial number is named.
  */
 final class DiskSurvey {
-    private static final Pattern SYSTEM_MOUNT = Pattern.compile("/|/(boot|efi|usr)(/.*)?|/var|/var/lib|\\[SWAP]");
+    /** The mounts of the system, and those with the cluster key, which must not share a drive with the objects that it opens. */
+    private static final Pattern SYSTEM_MOUNT =
+            Pattern.compile("/|/(boot|efi|usr)(/.*)?|/var(/lib(/coffer(/metaserver|/gateway)?)?)?|\\[SWAP]");
 
     /** Paths that need no quoting in a unit or in fstab. */
     private static final Pattern PLAIN_PATH = Pattern.compile("(/[A-Za-z0-9_.-]+)+");

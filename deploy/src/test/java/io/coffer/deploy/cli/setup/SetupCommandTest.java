@@ -51,6 +51,18 @@ final class SetupCommandTest {
     }
 
     @Test
+    void aDriveWithTheKeysIsNotTakenByDefault() throws IOException {
+        host.mounted("EMPTY", "disks/1");
+        Path beside = Files.createDirectories(host.root.resolve("disks/2"));
+        host.device("KEYS").putArray("mountpoints").add("/var/lib/coffer").add(beside.toString());
+
+        assertThat(host.setup("--dry-run", "--json").json().path("disks").valueStream())
+                .filteredOn(disk -> disk.path("serial").asString().equals("KEYS"))
+                .extracting(disk -> disk.path("reason").asString())
+                .containsExactly("it is a system disk");
+    }
+
+    @Test
     void everyDiskIsListedWithItsReasonAndADryRunChangesNothing() throws IOException {
         host.mounted("EMPTY", "disks/1");
         Files.writeString(host.mounted("FULL", "disks/2").resolve("photo.jpg"), "");
