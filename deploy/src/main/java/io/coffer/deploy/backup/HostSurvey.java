@@ -41,11 +41,17 @@ public final class HostSurvey {
     private final DiskBackups values;
     private final Changes changes;
     private final Supplier<Map<NodeId, NodeSettings>> settings;
+    private final String builtInKey;
     private long askedNanos = System.nanoTime() - PAUSE.toNanos();
     private boolean complete;
 
-    /** @param settings asks all gateways, metaservers and dataservers, and returns the answers that have come */
-    public HostSurvey(DiskBackups values, Changes changes, Supplier<Map<NodeId, NodeSettings>> settings) {
+    /**
+     * @param settings asks all gateways, metaservers and dataservers, and returns the answers that have come
+     * @param builtInKey the name of the cluster key as an encryption key, which a recovery need not ask for
+     */
+    public HostSurvey(
+            DiskBackups values, Changes changes, Supplier<Map<NodeId, NodeSettings>> settings, String builtInKey) {
+        this.builtInKey = builtInKey;
         this.values = values;
         this.changes = changes;
         this.settings = settings;
@@ -116,6 +122,7 @@ public final class HostSurvey {
         return KeyStoreCodec.decodeKeys(values.value(ValueNames.KEY_STORE)).stream()
                 .flatMap(key -> key.versions().stream())
                 .map(MasterKey.Version::root)
+                .filter(name -> !name.equals(builtInKey))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

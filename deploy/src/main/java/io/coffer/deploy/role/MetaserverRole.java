@@ -16,6 +16,7 @@ import io.coffer.deploy.backup.SeedKeeper;
 import io.coffer.deploy.config.LifecycleConfig;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.gateway.feature.inspect.StoredBackups;
+import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.peer.Peers;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerIdentity;
@@ -105,7 +106,11 @@ public final class MetaserverRole {
                 new DiskBackupWorker.Parts(source, values, admin.gateway().backups(), stores, map, context.clock());
         DiskBackupWorker writer = context.resources().add(new DiskBackupWorker(context.scheduler(), parts));
         context.metrics().observe(writer);
-        HostSurvey hosts = new HostSurvey(values, context.metadata().changes(), admin.gateway()::nodeSettings);
+        HostSurvey hosts = new HostSurvey(
+                values,
+                context.metadata().changes(),
+                admin.gateway()::nodeSettings,
+                new LocalRootKey(key, context.random()).name());
         context.resources().add(context.scheduler().start(new SeedKeeper(parts, writer, hosts, key).job()));
     }
 

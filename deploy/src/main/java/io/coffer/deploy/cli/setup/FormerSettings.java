@@ -164,7 +164,8 @@ final class FormerSettings {
         });
         if (rootKey.isEmpty()) {
             dialogue.warn(
-                    "settings", "without its encryption key, this host cannot serve objects with SSE-S3 or SSE-KMS");
+                    "settings",
+                    "without its encryption key, this host cannot serve the objects under that key, and its log says how uploads can continue");
         }
     }
 
