@@ -81,7 +81,7 @@ public final class RoleCommands {
             try {
                 ServerCommand.warnIfEmpty(file);
                 config = load();
-                encryption(config).ifPresent(own -> MinioConventions.requireEncryption(environment, own));
+                encryption(config).ifPresent(own -> MinioConventions.warnOfUnusedKeys(environment, own));
             } catch (ConfigException | IllegalArgumentException e) {
                 Journal.printError(e.getMessage());
                 return WRONG_USAGE;

@@ -108,7 +108,7 @@ public final class ServerCommand implements Callable<Integer> {
         try {
             warnIfEmpty(file);
             config = config(environment);
-            MinioConventions.requireEncryption(environment, config.encryption());
+            MinioConventions.warnOfUnusedKeys(environment, config.encryption());
         } catch (ConfigException | IllegalArgumentException e) {
             Journal.printError(e.getMessage());
             return WRONG_USAGE;

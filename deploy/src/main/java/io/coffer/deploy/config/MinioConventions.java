@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +25,6 @@ public final class MinioConventions {
             "MINIO_KMS_SERVER",
             "MINIO_KMS_VAULT_ENDPOINT",
             "MINIO_SSE_VAULT_ENDPOINT");
-
-    private static final List<String> ENCRYPTION_SWITCHES =
-            List.of("MINIO_KMS_AUTO_ENCRYPTION", "MINIO_SSE_AUTO_ENCRYPTION");
-    private static final Pattern OFF = Pattern.compile("|off|false|0|no", Pattern.CASE_INSENSITIVE);
 
     private static final String ALL_INTERFACES = "0.0.0.0";
     private static final String OWN_ADDRESS = "COFFER_S3_ADDRESS";
@@ -68,21 +64,20 @@ public final class MinioConventions {
         return all;
     }
 
-    /** Refuses an environment that asks for MinIO's encryption, unless Coffer has an encryption key and so encrypts everything. */
-    public static void requireEncryption(Map<String, String> environment, EncryptionConfig encryption) {
-        List<String> asking = Stream.concat(
-                        KEY_VARIABLES.stream().filter(name -> SecretVariable.isIn(environment, name)),
-                        ENCRYPTION_SWITCHES.stream()
-                                .filter(name -> !OFF.matcher(environment
-                                                .getOrDefault(name, "")
-                                                .strip())
-                                        .matches()))
+    /** Warns that MinIO's keys are not used. The start goes on, because every object is encrypted anyway. */
+    public static void warnOfUnusedKeys(Map<String, String> environment, EncryptionConfig encryption) {
+        unusedKeys(environment, encryption).ifPresent(warning -> LOG.warn("{}", warning));
+    }
+
+    static Optional<String> unusedKeys(Map<String, String> environment, EncryptionConfig encryption) {
+        List<String> given = KEY_VARIABLES.stream()
+                .filter(name -> SecretVariable.isIn(environment, name))
                 .toList();
-        if (!asking.isEmpty() && !encryption.hasKey()) {
-            throw new IllegalArgumentException(
-                    "the environment asks for MinIO's encryption (%s), but Coffer does not use MinIO's keys and would store objects unencrypted: set COFFER_ENCRYPTION_ROOT_KEY_FILE to a file made with 'openssl rand -base64 32', or remove MinIO's variables"
-                            .formatted(String.join(", ", asking)));
-        }
+        return given.isEmpty() || encryption.hasKey()
+                ? Optional.empty()
+                : Optional.of(
+                        "Coffer ignores MinIO's keys (%s), and encrypts with its built-in key. To keep the key outside the store, set COFFER_ENCRYPTION_ROOT_KEY_FILE to a file made with 'openssl rand -base64 32'"
+                                .formatted(String.join(", ", given)));
     }
 
     /** The same port on all interfaces, where MinIO listens. */

@@ -29,21 +29,24 @@ final class MinioConventionsTest {
     @CsvSource({
         "MINIO_KMS_SECRET_KEY, name:c2VjcmV0",
         "MINIO_KMS_SECRET_KEY_FILE, /run/secrets/kms",
-        "MINIO_KMS_KES_ENDPOINT, https://kes.example",
-        "MINIO_KMS_AUTO_ENCRYPTION, on"
+        "MINIO_KMS_KES_ENDPOINT, https://kes.example"
     })
-    void encryptionThatWouldNotTakePlaceIsRefused(String variable, String value) {
+    void aKeyOfMinioIsNamedAsUnusedUnlessCofferHasOneToo(String variable, String value) {
         EncryptionConfig none = new EncryptionConfig();
-        assertThatThrownBy(() -> MinioConventions.requireEncryption(Map.of(variable, value), none))
-                .hasMessageContainingAll(variable.replace("_FILE", ""), "COFFER_ENCRYPTION_ROOT_KEY_FILE")
-                .hasMessageNotContaining("c2VjcmV0");
+        assertThat(MinioConventions.unusedKeys(Map.of(variable, value), none))
+                .get()
+                .asString()
+                .contains(variable.replace("_FILE", ""), "COFFER_ENCRYPTION_ROOT_KEY_FILE")
+                .doesNotContain("c2VjcmV0");
 
-        MinioConventions.requireEncryption(
-                Map.of(variable, value),
-                new EncryptionConfig("", "/key", List.of(), none.customerKeys(), 1, none.vault()));
+        assertThat(MinioConventions.unusedKeys(
+                        Map.of(variable, value),
+                        new EncryptionConfig("", "/key", List.of(), none.customerKeys(), 1, none.vault())))
+                .isEmpty();
         // MinIO's image sets the first variable, for a file that need not exist.
-        MinioConventions.requireEncryption(
-                Map.of("MINIO_KMS_SECRET_KEY_FILE", "kms_master_key", "MINIO_KMS_AUTO_ENCRYPTION", "off"), none);
+        assertThat(MinioConventions.unusedKeys(
+                        Map.of("MINIO_KMS_SECRET_KEY_FILE", "kms_master_key", "MINIO_KMS_AUTO_ENCRYPTION", "on"), none))
+                .isEmpty();
     }
 
     @Test
