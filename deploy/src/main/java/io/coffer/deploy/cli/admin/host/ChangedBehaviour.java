@@ -23,6 +23,13 @@ import tools.jackson.databind.JsonNode;
  */
 final class ChangedBehaviour {
     private static final String RELEASE = "0.6.0";
+
+    /** This note is for every store, and asks for no action. */
+    static final String ENCRYPTION = "changed in " + RELEASE
+            + ": from 'upgrade finish' on, every new object is encrypted, and a background job rewrites all unencrypted ones once."
+            + " The job yields to clients, and waits while a disk has less than a tenth free. Encryption takes processor time, above all"
+            + " for large transfers. There is no key to save, and nothing to do";
+
     private static final int MAX_NAMES = 10;
 
     /** Each bucket takes requests of its own. */
@@ -59,6 +66,7 @@ final class ChangedBehaviour {
         changes.ofPods();
         changes.ofReplication();
         changes.ofResidency();
+        changes.notes.add(ENCRYPTION);
         return changes.notes;
     }
 

@@ -55,7 +55,10 @@ public final class UpgradeCommand extends Noun {
             if (ready) {
                 admin.print(
                         check.path("warnings").isEmpty()
-                                        && check.path("changes").isEmpty()
+                                        && check.path("changes")
+                                                .valueStream()
+                                                .allMatch(change ->
+                                                        change.asString("").equals(ChangedBehaviour.ENCRYPTION))
                                 ? "nothing stands in the way of an upgrade"
                                 : "the upgrade is possible, but act on the notes above first");
             }

@@ -235,11 +235,12 @@ final class UpgradeCommandTest extends AdminCommandFixture {
     void anUpgradeIsCheckedAndFinished() {
         answers.put("GET /v1/upgrade/check", "{\"ready\":false,\"obstacles\":[\"data-2 is away\"]}");
         assertThat(run("upgrade", "check")).isEqualTo(1);
-        assertThat(out.toString()).isEqualTo("data-2 is away\n");
+        assertThat(out.toString()).isEqualTo("data-2 is away\n" + ChangedBehaviour.ENCRYPTION + "\n");
         answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
         assertThat(run("upgrade", "check")).isZero();
         assertThat(run("upgrade", "check", "--json")).isZero();
-        assertThat(out.toString()).endsWith("{\"ready\":true,\"obstacles\":[],\"changes\":[]}\n");
+        assertThat(out.toString())
+                .endsWith("{\"ready\":true,\"obstacles\":[],\"changes\":[\"" + ChangedBehaviour.ENCRYPTION + "\"]}\n");
 
         String status = "{\"version\":1,\"newest\":2,\"finished\":false,\"waitsFor\":[\"data-2 is away\"],"
                 + "\"nodes\":[{\"node\":\"meta-1\",\"role\":\"metaserver\",\"state\":\"UP\",\"knows\":\"1 to 2\"}]}";
