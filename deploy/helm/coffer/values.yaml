@@ -35,6 +35,7 @@ persistence:
   # Empty means the default storage class.
   storageClass: ""
   # Further volumes for the objects of a cluster. Each one counts as a disk that fails alone.
+  # They hold no keys, so a drive that leaves gives no object away. Without them, objects lie beside the keys that decrypt them.
   disks: []
   #  - name: hdd            # The claims are hdd-0-POD to hdd-3-POD, and are mounted at /disks/hdd-0 to /disks/hdd-3.
   #    count: 4             # The default is 1.

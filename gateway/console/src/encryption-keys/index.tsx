@@ -1,9 +1,9 @@
-import { Button, Menu, Text } from "@mantine/core";
+import { Button, Menu } from "@mantine/core";
 import { KeySquare } from "lucide-react";
 import { useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { useSession } from "../session/useSession";
-import { CopyIcon, Snippet } from "../ui/Command";
+import { CopyIcon } from "../ui/Command";
 import { stateColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
@@ -25,8 +25,7 @@ export default function EncryptionKeys() {
   const [dialog, open] = useDialog();
   const keys = useAdmin("get", "/v1/kms/keys", {}, LIVE);
   const rewraps = useAdmin("get", "/v1/kms/rewraps", {}, LIVE).data?.items;
-  const { items = [], hasRootKey = false, rootKeyConfigured = true } = keys.data ?? {};
-  const elsewhere = !hasRootKey && items.length > 0;
+  const { items = [], hasRootKey = false } = keys.data ?? {};
   const rewrapOf = (key: Key, state: string) => rewraps?.find((one) => one.keyId === key.keyId && one.state === state);
   const stateOf = (key: Key): [Tone, string] =>
     !key.enabled ? ["bad", t.disabled] : rewrapOf(key, "running") ? ["neutral", t.rewrapping] : ["good", t.enabled];
@@ -40,21 +39,8 @@ export default function EncryptionKeys() {
   const create = <Button onClick={() => open((close) => <CreateKey onClose={close} />)}>{t.create}</Button>;
   return (
     <Page title={t.title} description={t.about} actions={changes && hasRootKey && create}>
-      {elsewhere && <Warning title={t.noRootKey}>{t.rootKeyElsewhere}</Warning>}
-      {!rootKeyConfigured && !elsewhere && (
-        <Warning title={t.noRootKey}>
-          <Text size="sm" mb="xs">{`${hasRootKey ? t.ownRootKey : t.withoutRootKey} ${t.setRootKey}`}</Text>
-          <Snippet label={t.noRootKey} text="(umask 077; set -C; openssl rand -base64 32 > root.key)" />
-        </Warning>
-      )}
-      {rootKeyConfigured && keys.data?.needsRewrap && (
-        <Warning title={t.earlierRootKey}>
-          <Text size="sm" mb="xs">
-            {t.earlierRootKeyText}
-          </Text>
-          <Snippet label={t.earlierRootKey} text="coffer admin kms rewrap" />
-        </Warning>
-      )}
+      {keys.data && !hasRootKey && <Warning title={t.readOnly}>{t.readOnlyText}</Warning>}
+      {keys.data?.needsRewrap && <Warning title={t.earlierRootKey}>{t.earlierRootKeyText}</Warning>}
       {items.map((key) => {
         const stopped = rewrapOf(key, "stopped");
         return stopped && <Warning key={key.keyId}>{t.stopped(nameOf(key), stopped.reason)}</Warning>;

@@ -18,7 +18,7 @@ storage:
   # Empty: one copy on each of up to three disks, and ec-4+2 for a new store of eight or more.
   protection: ""
 
-# Encryption of objects: 32 bytes in base64 (openssl rand -base64 32), without which encrypted data is lost. With it, everything is encrypted.
+# Objects are always encrypted. Your own key, 32 bytes in base64 (openssl rand -base64 32), replaces the built-in one. Without it, they are then lost.
 # docs/use/encryption.md
 #encryption:
 #  root-key-file: /etc/coffer/root.key

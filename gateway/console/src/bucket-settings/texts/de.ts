@@ -94,7 +94,7 @@ export const de: typeof en = {
   encryptionText: "Verschlüsselt neue Objekte auf den Platten. Vorhandene Objekte bleiben, wie sie sind.",
   defaultEncryption: "Standardverschlüsselung",
   storeDefault: "Wie im Speicher voreingestellt",
-  storeDefaultText: "Ein Speicher mit Verschlüsselungsschlüssel verschlüsselt jedes neue Objekt, andere keines.",
+  storeDefaultText: "Jedes neue Objekt wird mit dem Schlüssel des Speichers verschlüsselt.",
   sseS3: "Mit dem Schlüssel des Speichers (SSE-S3)",
   sseS3Text: "Lesen und Schreiben erfordern kein weiteres Recht.",
   sseKms: "Mit einem verwalteten Schlüssel (SSE-KMS)",

@@ -91,7 +91,7 @@ export const en = {
   encryptionText: "Encrypts new objects. Existing ones stay as they are.",
   defaultEncryption: "Default encryption",
   storeDefault: "The store's default",
-  storeDefaultText: "A store with an encryption key encrypts every new object. Others encrypt none.",
+  storeDefaultText: "Every new object is encrypted with the store's key.",
   sseS3: "With the store's key (SSE-S3)",
   sseS3Text: "Readers and writers need no further permission.",
   sseKms: "With a managed key (SSE-KMS)",

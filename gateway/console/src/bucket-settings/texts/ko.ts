@@ -91,7 +91,7 @@ export const ko: typeof en = {
   encryptionText: "새 객체를 디스크에 암호화하여 저장합니다. 기존 객체는 그대로입니다.",
   defaultEncryption: "기본 암호화",
   storeDefault: "스토리지 기본값 사용",
-  storeDefaultText: "암호화 키가 있는 스토리지는 모든 새 객체를 암호화하고, 없으면 암호화하지 않습니다.",
+  storeDefaultText: "모든 새 객체를 스토리지의 키로 암호화합니다.",
   sseS3: "스토리지의 키 사용(SSE-S3)",
   sseS3Text: "읽고 쓸 때 추가 권한이 필요하지 않습니다.",
   sseKms: "관리형 키 사용(SSE-KMS)",

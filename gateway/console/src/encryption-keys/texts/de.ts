@@ -33,16 +33,10 @@ export const de: typeof en = {
     "Alle Objekte mit diesem Schlüssel werden binnen einer Sekunde unlesbar, und Uploads damit schlagen fehl. Nichts wird gelöscht: Nach dem Aktivieren sind sie wieder lesbar.",
   enable: "Aktivieren",
   enableText: "Objekte mit diesem Schlüssel lassen sich wieder lesen und schreiben.",
-  noRootKey: "Auf diesem Server ist kein Verschlüsselungsschlüssel eingerichtet",
-  rootKeyElsewhere:
-    "Diese Schlüssel brauchen den vorhandenen Verschlüsselungsschlüssel. Erstellen Sie keinen neuen. Öffnen Sie die Konsole eines Gateways, das ihn hat, oder richten Sie ihn auf diesem Server ein.",
-  withoutRootKey: "Der Verschlüsselungsschlüssel schützt alle anderen, daher lässt sich ohne ihn keiner erstellen.",
-  ownRootKey: "Der Speicher nutzt einen, der bei seinen Daten liegt. Das schützt gestohlene Platten nicht.",
-  setRootKey:
-    "Erstellen Sie einen mit diesem Befehl, tragen Sie dieselbe Datei auf jedem Gateway als encryption.root-key-file ein und starten Sie die Gateways neu. Bewahren Sie anderswo eine Kopie auf: Ohne ihn sind verschlüsselte Objekte verloren.",
+  readOnly: "Hier lassen sich keine Schlüssel erstellen",
+  readOnlyText: "Öffnen Sie die Konsole eines Gateways, nicht die eines Metaservers. Ein begonnenes Upgrade muss außerdem abgeschlossen sein.",
   earlierRootKey: "Einige Schlüssel hängen noch von einem anderen Verschlüsselungsschlüssel ab",
-  earlierRootKeyText:
-    "Bewahren Sie ihn vorerst auf. Wenn er bei den Daten des Speichers liegt, sind gestohlene Platten noch nicht geschützt. Führen Sie diesen Befehl aus, sobald jedes Gateway den neuen Verschlüsselungsschlüssel hat.",
+  earlierRootKeyText: "Bewahren Sie ihn vorerst auf. Der Speicher stellt diese Schlüssel selbst um, sobald jedes Gateway den neuen hat und kein Upgrade mehr offen ist.",
   scopes: {
     "": "Gewählte Konten",
     "every-account": "Jedes Konto",

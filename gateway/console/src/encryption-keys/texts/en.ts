@@ -30,16 +30,10 @@ export const en = {
     "All objects with this key become unreadable within a second, and uploads with it fail. Nothing is deleted: enabling the key makes them readable again.",
   enable: "Enable",
   enableText: "The objects with this key can be read and written again.",
-  noRootKey: "No encryption key is configured on this server",
-  rootKeyElsewhere:
-    "These keys need the existing encryption key, so do not create another. Open the console of a gateway that has it, or give it to this server.",
-  withoutRootKey: "The encryption key protects all other keys, so none can be created without it.",
-  ownRootKey: "The store uses one that it keeps beside its data, which does not protect stolen disks.",
-  setRootKey:
-    "Create one with this command, set encryption.root-key-file to the same file on every gateway, and restart them. Keep a copy elsewhere: without it, encrypted objects are lost.",
+  readOnly: "Keys cannot be created here",
+  readOnlyText: "Open the console of a gateway, not that of a metaserver. An upgraded cluster also needs its upgrade finished.",
   earlierRootKey: "Some keys still depend on another encryption key",
-  earlierRootKeyText:
-    "Keep that encryption key for now. If the store kept it beside its data, stolen disks are not protected yet. When every gateway has the new encryption key, run this command.",
+  earlierRootKeyText: "Keep that encryption key for now. The store rewraps these keys by itself when every gateway has the new one and no upgrade is unfinished.",
   scopes: {
     "": "Chosen accounts",
     "every-account": "Every account",

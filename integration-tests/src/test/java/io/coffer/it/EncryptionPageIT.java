@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -87,7 +88,8 @@ class EncryptionPageIT {
         shell(makeKey.getFirst());
         List<String> keys = commands("coffer admin kms key");
         assertThat(keys).hasSize(8);
-        try (StoreProcess process = start("encryption.key", "");
+        String builtIn;
+        try (StoreProcess process = StoreProcess.start(List.of(directory.resolve("disk")));
                 Store store = client(process)) {
             Matcher made = Pattern.compile("\"keyId\":\"([^\"]*)\"").matcher(coffer(process, keys.getFirst()));
             assertThat(made.find()).isTrue();
@@ -118,19 +120,41 @@ class EncryptionPageIT {
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> coffer(process, keys.get(7)).contains("\"state\":\"done\""));
             assertThat(coffer(process, keys.get(1))).contains("\"dataVersions\":\"2..2\"");
+            builtIn = encryptionKeys(process).getFirst();
+            assertThat(read(store)).isEqualTo(BODY);
+        }
+        String first;
+        try (StoreProcess process = start("encryption.key", "");
+                Store store = client(process)) {
+            awaitOneEncryptionKeyOtherThan(builtIn, process);
+            first = encryptionKeys(process).getFirst();
             assertThat(read(store)).isEqualTo(BODY);
         }
         shell(makeKey.getLast());
         try (StoreProcess process = start("encryption-2.key", "encryption.key");
                 Store store = client(process)) {
             assertThat(read(store)).isEqualTo(BODY);
-            List<String> rewrap = commands("coffer admin kms rewrap");
-            assertThat(coffer(process, rewrap.getFirst())).contains("\"versions\":3");
+            awaitOneEncryptionKeyOtherThan(first, process);
         }
         try (StoreProcess process = start("encryption-2.key", "");
                 Store store = client(process)) {
             assertThat(read(store)).isEqualTo(BODY);
         }
+    }
+
+    private List<String> encryptionKeys(StoreProcess process) throws Exception {
+        return Pattern.compile("key:[0-9a-f]{16}")
+                .matcher(coffer(process, "coffer admin kms key list"))
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+    }
+
+    private void awaitOneEncryptionKeyOtherThan(String former, StoreProcess process) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> encryptionKeys(process), keys -> keys.size() == 1 && !keys.contains(former));
     }
 
     private static String read(Store store) {

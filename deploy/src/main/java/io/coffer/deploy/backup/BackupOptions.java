@@ -17,7 +17,8 @@ public final class BackupOptions extends EndpointOptions {
 
     @Option(
             names = "--unencrypted",
-            description = "Use unencrypted backups. Anyone who can read them has all access keys and small objects.")
+            description =
+                    "Use unencrypted backups. Anyone who can read them has all access keys and small objects, and can decrypt the data drives.")
     private boolean unencrypted;
 
     /** The backup location that an operator names: a path is one on this host. */

@@ -8,9 +8,9 @@ import java.util.List;
  * The encryption of objects, and its encryption key.
  *
  * @param rootKey the encryption key itself, instead of {@code root-key-file}. Set it through the variable
- * @param rootKeyFile a file with the encryption key, 32 bytes in base64. With an encryption key, everything is encrypted. See
- *     docs/use/encryption.md#set-the-encryption-key
- * @param previousRootKeyFiles files with earlier encryption keys, which are needed until {@code coffer admin kms rewrap} has run
+ * @param rootKeyFile a file with the encryption key, 32 bytes in base64, which takes the place of the built-in one. See
+ *     docs/use/encryption.md#use-your-own-key
+ * @param previousRootKeyFiles files with earlier encryption keys, which are needed until all gateways have the new one
  * @param customerKeys when SSE-C is accepted: over {@code https} only, {@code always}, or {@code never} for new objects
  * @param rewrapRate the limit of metadata rows scanned per second while data keys are rewrapped. See docs/use/encryption.md#retire-old-key-versions
  */

@@ -54,7 +54,7 @@ final class KeysAndVerificationConsoleIT {
         console.field("Name").fill("staff");
         console.button("Create").click();
         assertThat(console.row("alias/staff")).containsText("Enabled");
-        assertThat(console.text("No encryption key is configured")).isVisible();
+        assertThat(console.text("Keys cannot be created here")).isHidden();
         console.assertAccessible();
         store.request("PUT", "/payroll/may")
                 .header("x-amz-server-side-encryption", "aws:kms")

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 public final class KmsCommand extends Noun {
     @Command(
             name = "rewrap",
-            description = "Rewrap all keys with the current encryption key. Object data is not rewritten.")
+            description = "Rewrap all keys after Vault has rotated its key. Object data is not rewritten.")
     int rewrap() throws AdminFailure {
         return post(Map.of(), "kms", "rewrap");
     }

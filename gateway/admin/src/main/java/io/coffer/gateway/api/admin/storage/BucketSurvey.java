@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.storage;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -70,7 +71,9 @@ final class BucketSurvey {
 
     BucketStatus status(Bucket bucket, Permission caller) throws RequestException {
         BucketEncryption encryption = bucket.settings().encryption();
-        boolean encrypted = keys.encryptsByDefault() || (encryption != null && encryption.method() != null);
+        boolean encrypted = parts.metadata().hasReached(KnownVersions.RELEASE_0_6)
+                || keys.hasGivenKey()
+                || (encryption != null && encryption.method() != null);
         Optional<QuotaUse> own = caller.allows("s3:ListBucket")
                 ? uses(bucket)
                         .flatMap(Optional::stream)

@@ -140,7 +140,7 @@ final class MasterKeyOperations {
             List<ListedMasterKey> items,
             @Nullable String next,
 
-            @Meaning("Whether the answering node has an encryption key.")
+            @Meaning("Whether the answering node can create keys. A metaserver cannot.")
             boolean hasRootKey,
 
             @Meaning("Whether an operator has set it. The store otherwise uses its built-in key.")

@@ -242,7 +242,7 @@ public final class StorageRoutes {
                                 "RewrapMasterKeys",
                                 "POST kms/rewrap",
                                 FULL,
-                                "Wraps all keys with the current encryption key. 503 RootKeyUnavailable while Vault does not answer.")
+                                "Wraps all keys with the current encryption key. 503 RootKeyUnavailable while a gateway lacks it or Vault does not answer.")
                         .answers(MasterKeyOperations.Rewrapped.class, keys::rewrap));
     }
 }

@@ -89,7 +89,6 @@ public final class BucketConfigurations {
                         "GetBucketEncryption",
                         "s3:GetEncryptionConfiguration",
                         RequestError.SERVER_SIDE_ENCRYPTION_CONFIGURATION_NOT_FOUND)
-                .but("the default is AES256, as at Amazon, only if the cluster has an encryption key")
                 .put(
                         "PutBucketEncryption",
                         "s3:PutEncryptionConfiguration",
