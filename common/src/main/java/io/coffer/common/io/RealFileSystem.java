@@ -225,6 +225,23 @@ public final class RealFileSystem implements FileSystem {
         translated(() -> Files.createDirectory(real, owner));
     }
 
+    /** The target of a symbolic link; empty if the path is anything else, or absent. */
+    public Optional<String> linkTarget(String path) throws IOException {
+        Path real = below(path);
+        return Files.isSymbolicLink(real)
+                ? Optional.of(translated(() -> Files.readSymbolicLink(real)).toString())
+                : Optional.empty();
+    }
+
+    /** Puts a symbolic link in the place of a path, as {@link #replace} does with a file. */
+    public void link(String path, String target) throws IOException {
+        String temporary = path + TEMPORARY_SUFFIX;
+        deleteRecursively(temporary);
+        translated(() -> Files.createSymbolicLink(below(temporary), Path.of(target)));
+        rename(temporary, path);
+        syncDirectory(StoragePaths.parent(path));
+    }
+
     /** Whether every user of this machine may read a file. */
     public boolean isReadableByAll(String path) throws IOException {
         try {

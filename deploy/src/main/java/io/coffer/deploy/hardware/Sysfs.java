@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -64,16 +66,39 @@ public final class Sysfs {
 
     /** The {@link Drive#identity} of the drive under a directory; empty if it is unknown, or if there are several. */
     public String identityUnder(String directory) {
-        List<String> identities = blockDevice(directory).stream()
-                .flatMap(block -> members(whole(block)))
-                .map(block ->
-                        describe(block).identity(text(block.resolve("wwid")) + text(block.resolve("device/wwid"))))
-                .distinct()
-                .toList();
+        List<String> identities =
+                membersUnder(directory).map(this::identity).distinct().toList();
         return identities.size() == 1 ? identities.getFirst() : "";
     }
 
-    private Optional<Path> blockDevice(String directory) {
+    /** Names every drive under a directory, also those without an identity, and its pool if it is on ZFS. Directories with a name in common fail together. */
+    public Set<String> drivesUnder(String directory) {
+        Set<String> names = new TreeSet<>();
+        membersUnder(directory).forEach(block -> names.add(identity(block).isEmpty() ? name(block) : identity(block)));
+        List<String> mount = mount(directory);
+        if (typeUnder(directory).equals("zfs")) {
+            names.add("pool " + mount.get(mount.indexOf("-") + 2).replaceFirst("/.*", ""));
+        }
+        return names;
+    }
+
+    /** The type of the file system under a directory; empty if it is unknown. */
+    public String typeUnder(String directory) {
+        List<String> mount = mount(directory);
+        int type = mount.indexOf("-") + 1;
+        return type > 0 && type + 1 < mount.size() ? mount.get(type) : "";
+    }
+
+    private Stream<Path> membersUnder(String directory) {
+        return blockDevice(directory).stream().flatMap(block -> members(whole(block)));
+    }
+
+    private String identity(Path block) {
+        return describe(block).identity(text(block.resolve("wwid")) + text(block.resolve("device/wwid")));
+    }
+
+    /** The fields of the line in the table of mounts that applies to a directory. */
+    private List<String> mount(String directory) {
         List<String> mount = List.of();
         int longest = 0;
         for (String line : text(root.resolve("proc/self/mountinfo")).lines().toList()) {
@@ -85,6 +110,11 @@ public final class Sysfs {
                 longest = point.length();
             }
         }
+        return mount;
+    }
+
+    private Optional<Path> blockDevice(String directory) {
+        List<String> mount = mount(directory);
         int source = mount.indexOf("-") + 2;
         if (source < 2 || source >= mount.size()) {
             return Optional.empty();
