@@ -177,6 +177,8 @@
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <!-- Where containers' ports are published; in a container it would ask another one. -->
             <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>
+            <!-- A single node on several file systems keeps a share of its key there, and not in the home directory. -->
+            <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -8,10 +8,10 @@ FROM debian:trixie-slim AS user
 # Volumes take their owner and mode from these directories. Any other user id is in the group root unless it is given another.
 RUN groupadd --system --gid 990 coffer \
     && useradd --system --uid 990 --gid coffer --home-dir /data --shell /usr/sbin/nologin coffer \
-    && mkdir -p /files/etc /files/data /files/tokens \
+    && mkdir -p /files/etc /files/data /files/state /files/tokens \
     && cp -a /etc/passwd /etc/group /etc/shadow /etc/gshadow /files/etc \
-    && chown coffer:root /files/data /files/tokens \
-    && chmod 775 /files/data /files/tokens
+    && chown coffer:root /files/data /files/state /files/tokens \
+    && chmod 775 /files/data /files/state /files/tokens
 
 FROM $BASE
 COPY --from=user /files /
@@ -25,6 +25,8 @@ LABEL org.opencontainers.image.title="Coffer" \
 ENV PATH=/opt/coffer/bin:/opt/coffer/docker:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 # The server notes its addresses here for the health check. This directory is writable even with a read-only root file system.
 ENV COFFER_STATUS_FILE=/dev/shm/coffer.status
+# A single node with several drives keeps a share of its key here if a volume of another drive is mounted.
+ENV XDG_STATE_HOME=/state
 # A number, so that Kubernetes can verify that it is not root.
 USER 990:990
 WORKDIR /data

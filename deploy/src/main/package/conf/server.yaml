@@ -1,6 +1,6 @@
 # Everything in one process. Every key has a default; docs/reference/configuration.md explains them all.
 
-# One directory for each disk; the first also keeps the metadata and the keys.
+# One directory for each disk; each also keeps the metadata, and the key or a share of it.
 directories:
   - /var/lib/coffer/server
 

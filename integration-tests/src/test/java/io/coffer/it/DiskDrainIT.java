@@ -26,7 +26,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import tools.jackson.databind.JsonNode;
 
-/** Drains the disk that holds the metadata in use of a single-node deployment, under clients that never retry. */
+/** Drains a disk of a single-node deployment, under clients that never retry. {@code LostDirectoryIT} drains that of the metadata in use. */
 @OwnStore
 @Tag(Suite.STORAGE)
 class DiskDrainIT {
@@ -67,13 +67,13 @@ class DiskDrainIT {
                             RequestBody.fromBytes(content("open")))
                     .eTag();
             parts.add(CompletedPart.builder().partNumber(1).eTag(tag).build());
-            damageAChunk(directories.getFirst().resolve("disk"));
+            damageAChunk(directories.getLast().resolve("disk"));
             JsonNode disks = admin(process, "disk", "list");
-            disk = disks.at("/0/diskId").asString();
+            disk = disks.at("/3/diskId").asString();
 
             try (MixedLoad load = new MixedLoad(store, store.newBucket())) {
                 admin(process, "disk", "drain", disk);
-                int all = disks.at("/0/volumes").asInt();
+                int all = disks.at("/3/volumes").asInt();
                 awaitDrain(process, drain -> drain.get("volumes").asInt() < all);
                 admin(process, "disk", "undrain", disk);
                 assertThat(admin(process, "disk", "drains")).isEmpty();
@@ -91,10 +91,12 @@ class DiskDrainIT {
             }
             assertThat(admin(process, "disk", "drains").at("/0/state").asString())
                     .isEqualTo("EMPTY");
+            assertThat(directories.getLast().resolve("keys")).isEmptyDirectory();
+            assertThat(directories.getLast().resolve("meta")).isEmptyDirectory();
             assertThat(process.stop()).isZero();
         }
 
-        try (StoreProcess process = StoreProcess.start(directories.subList(1, 4), environment);
+        try (StoreProcess process = StoreProcess.start(directories.subList(0, 3), environment);
                 Store store = connect(process)) {
             admin(process, "disk", "remove", disk);
             store.s3()

@@ -90,7 +90,8 @@ public final class RestoreCommand implements Callable<Integer> {
                                                         config,
                                                         "a store of one process")
                                                 .directories(),
-                                source)
+                                source,
+                                System.getenv())
                         .run();
             } else if (config == null) {
                 throw new BackupException(

@@ -97,7 +97,8 @@ public final class ServerCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-lost-key",
-            description = "Start without an intact cluster.key; secrets and objects that need it stay unreadable.")
+            description =
+                    "Start without the cluster key. All objects and secrets that it encrypts are lost: by default, every one.")
     private boolean lostKey;
 
     @Override
@@ -170,10 +171,13 @@ public final class ServerCommand implements Callable<Integer> {
     }
 
     private static boolean closeIfFailed(CofferServer server) throws StartException, InterruptedException {
-        if (!server.canGoOnElsewhere()) {
+        if (server.canGoOnElsewhere()) {
+            LOG.error("the metadata in use have failed: starting again with another directory");
+        } else if (server.leavesDrainedDirectory()) {
+            LOG.info("the directory of the metadata in use is drained: starting again with another one");
+        } else {
             return false;
         }
-        LOG.error("the metadata in use have failed: starting again with another directory");
         Thread closing = Thread.ofPlatform().daemon().name("close-failed").start(server::close);
         if (!closing.join(CLOSE_PATIENCE)) {
             throw new StartException("the disk of the metadata doesn't answer: start again");

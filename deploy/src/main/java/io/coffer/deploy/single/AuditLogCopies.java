@@ -67,6 +67,14 @@ final class AuditLogCopies implements AutoCloseable {
         }
     }
 
+    /** Saves the logs of a directory that is about to be erased. The caller limits the wait for its disk. */
+    void takeLogsOf(StoreDirectory directory) throws IOException {
+        FileSystem other = directory.existing(StoreDirectory.META);
+        if (other.exists(MetaServerIdentity.FILE)) {
+            AuditMirror.exchange(logIn(inUse), logIn(other));
+        }
+    }
+
     /** Leaves a directory alone whose drive has gone, or is no longer trusted. */
     void forget(StoreDirectory directory) {
         calls.remove(directory);

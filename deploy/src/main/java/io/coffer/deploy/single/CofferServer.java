@@ -8,7 +8,6 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.CloseStack;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.ClusterKey;
@@ -26,6 +25,7 @@ import io.coffer.deploy.role.DeclaredStart;
 import io.coffer.deploy.role.EncryptionRoots;
 import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.GatewayRole;
+import io.coffer.deploy.role.KeyChecks;
 import io.coffer.deploy.role.MetaserverRole;
 import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.core.audit.AuditTrail;
@@ -34,7 +34,6 @@ import io.coffer.gateway.store.kms.KeyStoreException;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.background.ClusterBootstrap;
-import io.coffer.metaserver.consensus.CopySet;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -76,12 +75,14 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private final StoreDirectories directories;
     private final List<AbsentDirectory> hung;
     private final DataServer data;
-    private final MetadataCopies copies;
     private final AuditTrail auditTrail;
-    private volatile boolean closing;
+    private final ClusterKey key;
+    private final DirectoryDrains drains;
 
-    /** The set of copies is locked while it writes to its directories, and the status must not wait for one that hangs. */
-    private final IsolatedCalls askingCopies = new IsolatedCalls("copy-status", Duration.ofSeconds(2));
+    /** Whether this start is a failover that has found no other directory, so that a further one for a drain would not either. */
+    private final boolean stayed;
+
+    private volatile boolean closing;
 
     private CofferServer(
             ServerConfig config, Map<String, String> environment, AcceptedLosses accepted, Optional<Failover> failover)
@@ -136,8 +137,11 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             if (directories.all().size() > 1) {
                 LOG.info("the metadata in {} are in use", metadataDirectory);
             }
-            StoreKeys storeKeys = StoreKeys.open(directories, meta.client(), accepted.lostKey(), secure);
-            ClusterKey key = storeKeys.clusterKey();
+            this.stayed = failover.map(Failover::failed).equals(Optional.of(metadataDirectory));
+            Optional<String> systemPlace = KeyPlaces.systemPlace(environment, identity.cluster());
+            FoundKeys found = FoundKeys.in(directories.all(), systemPlace);
+            StoreKeys storeKeys = openKeys(found, environment, accepted, failover.map(Failover::key), secure);
+            this.key = storeKeys.clusterKey();
             RootKeys roots = EncryptionRoots.of(config.encryption(), key, RootKeys.Origin.SINGLE_NODE, secure);
             this.root = storeKeys.findRoot(environment, meta.client(), secure);
             madeRoot = madeCredentials().filter(_ -> isNew);
@@ -168,6 +172,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             StoreProtection protection = new StoreProtection(
                     meta.client(), config.storage().protection(), usable, drives, classed > 0, directories.isNew());
             String policy = protection.scheme().toString();
+            CustodyRecord custody =
+                    new CustodyRecord(meta.client(), group.map().disks().keySet());
             ClusterBootstrap.Ready ready = new ClusterBootstrap(meta.client(), WallClock.SYSTEM, secure)
                     .run(identity.cluster(), node(identity), data.disks(), policy);
             data.chunks().refuseChanges(false);
@@ -176,6 +182,16 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                     "{}",
                     StoreProtection.describe(
                             protection.scheme(), usable, ready.map().volumes().values(), data.disks()));
+
+            this.drains = new DirectoryDrains(meta, directories.first(), paths::size);
+            KeyKeeper.Store store = new KeyKeeper.Store(meta, data, directories, identity.cluster());
+            KeyKeeper keeper = new KeyKeeper(
+                    store,
+                    new KeyPlaces(storeKeys, found, systemPlace, custody.lastGeneration(), secure),
+                    custody,
+                    drains,
+                    protection.scheme().losses());
+            storeKey(keeper, storeKeys, isNew || accepted.lostKey());
 
             // Existing stores have their audit log inside the metadata directory.
             FileSystem home = directories.first().existing(StoreDirectory.META);
@@ -186,7 +202,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                     new GatewayRole.Parts(
                             stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Relay.NONE, Optional::empty),
                     new GatewayRole.Health(
-                            () -> MetaserverRole.notReady(meta).or(declared::notReady), () -> hasAllCopies(meta)));
+                            () -> MetaserverRole.notReady(meta).or(declared::notReady), drains::hasAllCopies));
             this.auditTrail = gateway.audit();
             auditTrail.mirrorWith(audit::follow);
             gateway.gateway().accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
@@ -214,8 +230,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                             config.backup(),
                             config.storage().scrubPeriod()));
 
-            this.copies =
-                    resources.add(MetadataCopies.start(meta, data, directories, storeKeys, audit, identity.cluster()));
+            MetadataCopies copies = resources.add(MetadataCopies.start(store, storeKeys, keeper, drains, audit));
             if (directories.isNew()) {
                 copies.awaitAll(FIRST_COPIES);
             }
@@ -236,6 +251,45 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                         directories.all().forEach(directory -> made.forget(directory.existing(StoreDirectory.KEYS))));
                 directories.undoFounding();
             }
+        }
+    }
+
+    private StoreKeys openKeys(
+            FoundKeys found,
+            Map<String, String> environment,
+            AcceptedLosses accepted,
+            Optional<ClusterKey> known,
+            SecureRandom random)
+            throws StartException, IOException {
+        StoreDirectory holder = directories.first();
+        String settings = config + " " + environment.values();
+        StoreKeys.Start start = new StoreKeys.Start(
+                holder,
+                directories.all().stream().filter(other -> other != holder).toList(),
+                found,
+                name -> settings.contains(StoreDirectory.KEYS + "/" + name));
+        if (directories.isNew()) {
+            return StoreKeys.withNewKey(start, ClusterKey.make(random));
+        }
+        KeyChecks checks = KeyChecks.ofRunning(metadata.client());
+        return accepted.lostKey()
+                ? StoreKeys.chooseAcceptingLoss(start, checks, random)
+                : StoreKeys.choose(start, known, checks);
+    }
+
+    /** @param mayBeNew whether the key may exist only in memory, so that nothing may be sealed with it until it is stored */
+    private static void storeKey(KeyKeeper keeper, StoreKeys keys, boolean mayBeNew) throws IOException {
+        boolean stored = false;
+        try {
+            keeper.keep();
+            stored = true;
+            keys.repair();
+            keys.warnOfPlainFiles();
+        } catch (IOException e) {
+            if (mayBeNew && !stored) {
+                throw e;
+            }
+            LOG.warn("the keys cannot be brought up to date: {}", e.getMessage());
         }
     }
 
@@ -281,6 +335,11 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 && !closing;
     }
 
+    /** Whether the directory whose metadata are in use is drained, and the store must go on with another one before it can be erased. */
+    public boolean leavesDrainedDirectory() {
+        return !stayed && drains.awaitsFailover() && !closing;
+    }
+
     /** If the disk of the metadata in use has hung for long and another directory has them all, closes the store without waiting for that disk. */
     public boolean closeIfHung() throws IOException, InterruptedException {
         if (closing || !metadata.abandonHungDisk() || closing) {
@@ -323,7 +382,6 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
 
     private void use(StoreDirectory directory) {
         data.lookFor(directory.pathOf(StoreDirectory.DISK));
-        copies.add(directory);
     }
 
     /** Starts a store in the place of this one, which was closed, at the same addresses and with the metadata of another directory. If none has them, it waits for their drives. */
@@ -332,7 +390,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 .withS3(new HostPort(config.s3().address().host(), s3().getPort()))
                 .withAdmin(new HostPort(config.admin().address().host(), admin().getPort()));
         Failover failover =
-                new Failover(metadataDirectory, metadata.copySet().complete(), data.returns(), hung, auditTrail);
+                new Failover(metadataDirectory, metadata.copySet().complete(), data.returns(), hung, auditTrail, key);
         return failover.startWhenPossible(
                 paths, () -> start(same, environment, AcceptedLosses.NONE, Optional.of(failover)));
     }
@@ -410,17 +468,5 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     /** The store as its cluster map has it. */
     static Node node(StoreDirectory.Identity identity) {
         return new Node(identity.node(), LOCATION, "");
-    }
-
-    /** Whether the loss of any directory would leave all metadata. */
-    private boolean hasAllCopies(MetaServer meta) {
-        try {
-            long complete = askingCopies.call(meta::copies).stream()
-                    .filter(copy -> copy.role() != CopySet.Role.BEHIND)
-                    .count();
-            return complete >= paths.size() && !meta.isDamaged();
-        } catch (IOException e) {
-            return false;
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.deploy.single;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.dataserver.DiskReturns;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.ServiceStatus;
@@ -25,9 +26,15 @@ import org.slf4j.LoggerFactory;
  * @param returns the failures of the disks so far
  * @param hung the directories that the closed store ran without
  * @param audit the closed store's audit log, with the records that the failed drive did not take
+ * @param key the cluster key, whose shares may have failed with the drives
  */
 record Failover(
-        String failed, CompleteCopies complete, DiskReturns returns, List<AbsentDirectory> hung, AuditTrail audit) {
+        String failed,
+        CompleteCopies complete,
+        DiskReturns returns,
+        List<AbsentDirectory> hung,
+        AuditTrail audit,
+        ClusterKey key) {
     private static final Logger LOG = LoggerFactory.getLogger(Failover.class);
 
     private static final Duration POLL = Duration.ofSeconds(2);

@@ -2,7 +2,7 @@ package io.coffer.deploy.single;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
@@ -17,17 +17,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the metadata and their accompanying files in every directory. A directory receives one only when its disk belongs to the store, so
- * nothing is written to an empty mount point.
+ * Keeps a copy of the metadata and their accompanying files in every directory that has the cluster key or a share of it, and erases the directories
+ * that are drained.
  */
 final class MetadataCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataCopies.class);
@@ -44,8 +42,8 @@ final class MetadataCopies implements AutoCloseable {
     private final StoreDirectory holder;
     private final StoreKeys keys;
     private final AuditLogCopies audit;
-    private final List<StoreDirectory> others = new CopyOnWriteArrayList<>();
-    private final ClusterId cluster;
+    private final KeyKeeper keeper;
+    private final DirectoryDrains drains;
     private final DataServer data;
     private final Scheduler.Running job;
     private volatile boolean closed;
@@ -60,20 +58,15 @@ final class MetadataCopies implements AutoCloseable {
     private final IsolatedCalls repairing = new IsolatedCalls("key-repair", DISK_PATIENCE);
 
     private MetadataCopies(
-            MetaServer meta,
-            DataServer data,
-            StoreDirectories directories,
-            StoreKeys keys,
-            AuditLogCopies audit,
-            ClusterId cluster) {
+            KeyKeeper.Store store, StoreKeys keys, KeyKeeper keeper, DirectoryDrains drains, AuditLogCopies audit) {
         this.audit = audit;
-        this.data = data;
-        this.meta = meta;
-        this.directories = directories;
+        this.data = store.data();
+        this.meta = store.meta();
+        this.directories = store.directories();
         this.holder = directories.first();
         this.keys = keys;
-        directories.all().stream().filter(directory -> directory != holder).forEach(others::add);
-        this.cluster = cluster;
+        this.keeper = keeper;
+        this.drains = drains;
         this.job = meta.scheduler()
                 .start(Job.every(JobKind.METADATA_COPIES, PERIOD, this::keep)
                         .firstAfter(Duration.ZERO)
@@ -83,39 +76,48 @@ final class MetadataCopies implements AutoCloseable {
 
     /** Begins to keep copies. The disks are open. */
     static MetadataCopies start(
-            MetaServer meta,
-            DataServer data,
-            StoreDirectories directories,
-            StoreKeys keys,
-            AuditLogCopies audit,
-            ClusterId cluster) {
-        return new MetadataCopies(meta, data, directories, keys, audit, cluster);
+            KeyKeeper.Store store, StoreKeys keys, KeyKeeper keeper, DirectoryDrains drains, AuditLogCopies audit) {
+        return new MetadataCopies(store, keys, keeper, drains, audit);
     }
 
-    /** Keeps a copy in a directory that was left out at the start, too. */
-    void add(StoreDirectory directory) {
-        others.add(directory);
+    private List<StoreDirectory> others() {
+        return directories.all().stream().filter(one -> one != holder).toList();
     }
 
     private void keep() throws JobException {
-        if (!others.isEmpty()) {
-            keepCopies();
+        if (!others().isEmpty()) {
+            dropMissingCopies();
         }
+        Map<String, String> failed = new TreeMap<>();
+        KeyKeeper.Round round = new KeyKeeper.Round(List.of(), Map.of(), Map.of());
         try {
+            round = keeper.keep();
+            failed.putAll(round.problems());
             repairing.run(keys::repair);
-            problems.remove(holder.path());
         } catch (IOException | RuntimeException e) {
-            String problem = String.valueOf(e.getMessage());
-            if (!problem.equals(problems.put(holder.path(), problem))) {
-                LOG.warn("the keys in {} can't be verified or replaced: {}", holder.path(), problem);
+            failed.put(holder.absolutePath(), "the keys can't be verified or replaced: " + e.getMessage());
+        }
+        for (StoreDirectory directory : others()) {
+            try {
+                keepIn(directory, round);
+            } catch (IOException | RuntimeException e) {
+                audit.forget(directory);
+                failed.put(directory.absolutePath(), String.valueOf(e.getMessage()));
             }
         }
-        if (!problems.isEmpty()) {
-            throw new JobException(new TreeMap<>(problems).toString());
+        failed.forEach((path, problem) -> {
+            if (!problem.equals(problems.get(path))) {
+                LOG.warn("the keys and the copy of the metadata cannot be kept in {}: {}", path, problem);
+            }
+        });
+        problems.clear();
+        problems.putAll(failed);
+        if (!failed.isEmpty()) {
+            throw new JobException(failed.toString());
         }
     }
 
-    private void keepCopies() {
+    private void dropMissingCopies() {
         try {
             dropping.run(meta::dropMissingCopies);
         } catch (IOException e) {
@@ -123,44 +125,41 @@ final class MetadataCopies implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.warn("cannot check whether the copies of the metadata are still in place", e);
         }
-        for (StoreDirectory directory : others) {
-            try {
-                if (keeping.computeIfAbsent(directory.path(), _ -> new IsolatedCalls("metadata-copy", DISK_PATIENCE))
-                        .call(() -> keepIn(directory))) {
-                    audit.update(directory);
-                } else {
-                    audit.forget(directory);
-                }
-                problems.remove(directory.path());
-            } catch (IOException | RuntimeException e) {
-                audit.forget(directory);
-                String problem = String.valueOf(e.getMessage());
-                if (!problem.equals(problems.put(directory.path(), problem))) {
-                    LOG.warn("no copy of the metadata can be kept in {}: {}", directory.path(), problem);
-                }
+    }
+
+    private void keepIn(StoreDirectory directory, KeyKeeper.Round round) throws IOException {
+        IsolatedCalls calls =
+                keeping.computeIfAbsent(directory.path(), _ -> new IsolatedCalls("metadata-copy", DISK_PATIENCE));
+        DiskId leaving = round.leaving().get(directory);
+        if (leaving != null) {
+            audit.forget(directory);
+            calls.run(() -> {
+                audit.takeLogsOf(directory);
+                drains.erase(directory, () -> closed);
+            });
+            keeper.noteErased(leaving);
+        } else if (round.placed().contains(directory)) {
+            calls.run(() -> copyTo(directory));
+            audit.update(directory);
+        } else {
+            audit.forget(directory);
+            if (data.hasLost(directory.pathOf(StoreDirectory.DISK))) {
+                calls.run(() -> meta.copySet().release(directory.pathOf(StoreDirectory.META)));
             }
         }
     }
 
-    /** Returns false if the disk of the directory is absent or out of use. */
-    private boolean keepIn(StoreDirectory directory) throws IOException {
+    private void copyTo(StoreDirectory directory) throws IOException {
         try {
-            String disk = directory.pathOf(StoreDirectory.DISK);
-            if (data.hasLost(disk)) {
-                meta.copySet().release(directory.pathOf(StoreDirectory.META));
+            // The round may have waited for other drives since it has looked at this one.
+            if (directory.clusterOfChunks().isEmpty()) {
+                throw new IOException("its drive has gone");
             }
-            if (!directory.clusterOfChunks().equals(Optional.of(cluster))) {
-                directories.noteAbsent(directory);
-            } else if (!data.keepsOut(disk) && !data.hasLost(disk)) {
-                directories.requireReplaceable(directory);
-                keys.copyTo(directory);
-                // A call that has hung until after the stop must not lock the directory again.
-                if (!closed) {
-                    meta.keepCopyIn(directory.inside(StoreDirectory.META));
-                }
-                return true;
+            keys.copyTo(directory);
+            // A call that has hung until after the stop must not lock the directory again.
+            if (!closed) {
+                meta.keepCopyIn(directory.inside(StoreDirectory.META));
             }
-            return false;
         } catch (StartException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -172,7 +171,7 @@ final class MetadataCopies implements AutoCloseable {
         while (meta.copies().stream()
                         .filter(copy -> copy.role() != CopySet.Role.BEHIND)
                         .count()
-                <= others.size()) {
+                <= others().size()) {
             if (System.nanoTime() - since > atMost.toNanos()) {
                 LOG.warn("not every directory has a copy of the metadata yet");
                 return;
@@ -186,8 +185,9 @@ final class MetadataCopies implements AutoCloseable {
     public void close() {
         closed = true;
         job.close();
+        keeper.close();
         try {
-            if (!others.isEmpty()) {
+            if (!others().isEmpty()) {
                 new IsolatedCalls("metadata-release", DISK_PATIENCE)
                         .run(() -> meta.storedMap().ifPresent(this::releaseDrained));
             }

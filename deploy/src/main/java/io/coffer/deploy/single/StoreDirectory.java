@@ -10,7 +10,6 @@ import io.coffer.common.io.MountPoints;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.StorageFile;
-import io.coffer.common.seal.ClusterKey;
 import io.coffer.dataserver.disk.DiskLabel;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.backup.BackupSource;
@@ -23,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -222,11 +220,14 @@ public final class StoreDirectory {
 
     /** The cluster whose chunks are in it; empty if there are none, or if it isn't readable, which the disk's own opening tells. */
     Optional<ClusterId> clusterOfChunks() {
+        return diskIdentity().map(DiskIdentity::cluster);
+    }
+
+    Optional<DiskIdentity> diskIdentity() {
         String identity = DISK + "/" + DiskIdentity.FILE_NAME;
         try {
             return files.exists(identity)
-                    ? Optional.of(DiskIdentity.decode(files.readSmall(identity, MAX_STORE_BYTES))
-                            .cluster())
+                    ? Optional.of(DiskIdentity.decode(files.readSmall(identity, MAX_STORE_BYTES)))
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
@@ -312,19 +313,14 @@ public final class StoreDirectory {
         }
     }
 
-    private boolean hasStoreFile(byte[] content) throws IOException {
-        return files.exists(STORE) && Arrays.equals(files.readSmall(STORE, MAX_STORE_BYTES), content);
+    boolean hasStoreFileOf(ClusterId cluster) throws IOException {
+        return files.exists(STORE)
+                && new String(files.readSmall(STORE, MAX_STORE_BYTES), StandardCharsets.UTF_8)
+                        .contains(cluster.toString());
     }
 
-    /** Puts back the files that a backup has beside the metadata. The store's key must be that of the metadata; other keys that are there may be newer, and stay. */
-    void restore(Map<String, byte[]> belongings) throws IOException {
-        files.createDirectories(KEYS);
-        for (Map.Entry<String, byte[]> file : belongings.entrySet()) {
-            boolean fixed = file.getKey().equals(STORE) || file.getKey().equals(KEYS + "/" + ClusterKey.FILE);
-            if (fixed || !files.exists(file.getKey())) {
-                files.replace(file.getKey(), file.getValue());
-            }
-        }
+    private boolean hasStoreFile(byte[] content) throws IOException {
+        return files.exists(STORE) && Arrays.equals(files.readSmall(STORE, MAX_STORE_BYTES), content);
     }
 
     void write(Identity identity) throws IOException {
@@ -359,6 +355,10 @@ public final class StoreDirectory {
 
     String path() {
         return path;
+    }
+
+    String absolutePath() {
+        return pathOf("");
     }
 
     String pathOf(String name) {

@@ -4,9 +4,12 @@ import io.coffer.common.io.Buffers;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
+import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.role.KeyChecks;
+import io.coffer.gateway.core.tls.TlsIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -29,23 +32,27 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The files in {@code keys/} of a single-node deployment. A start chooses the intact copy of each among all directories. From then on, damaged files are
- * replaced from memory, and only verified contents reach other directories and backups. Thread-safe.
+ * replaced from memory, and only verified contents reach other directories and backups. {@link KeyShares} writes the cluster key itself, and while
+ * that is shared the secrets among the other files are sealed. Thread-safe.
  */
 final class StoreKeys {
     private static final Logger LOG = LoggerFactory.getLogger(StoreKeys.class);
 
-    /** The last content of {@code cluster.key} that was overwritten. It may open secrets that an earlier release sealed with it. */
-    private static final String REPLACED_KEY = ClusterKey.FILE + ".replaced";
-
-    /** A chain of certificates is the longest. */
-    private static final int MAX_BYTES = 1 << 20;
-
     /** The directory whose metadata are in use. */
     private final StoreDirectory holder;
 
-    private final FileSystem files;
+    private final KeyFiles files;
     private final ClusterKey key;
+    private final Sealer sealer;
     private final boolean alone;
+
+    /** Tells the files that a start reads by their paths, and that must therefore stay plain. */
+    private final Predicate<String> isConfigured;
+
+    private volatile boolean sealing;
+
+    /** The directory outside the data drives for the plain file of the root account's pair. */
+    private volatile Optional<FileSystem> rootPlace = Optional.empty();
 
     /** The file of the root account's pair as the start found or made it. */
     private volatile byte @Nullable [] root;
@@ -53,90 +60,85 @@ final class StoreKeys {
     /** The last intact certificate and its key, by their names; they change when the certificate is renewed. */
     private volatile Map<String, byte[]> certificate = Map.of();
 
-    private StoreKeys(StoreDirectory holder, ClusterKey key, boolean alone) {
-        this.holder = holder;
-        this.files = holder.existing(StoreDirectory.KEYS);
+    /**
+     * The inputs of a start.
+     *
+     * @param holder the directory whose metadata are in use
+     * @param isConfigured whether the configuration names the file of this name in {@code keys/}
+     */
+    record Start(StoreDirectory holder, List<StoreDirectory> others, FoundKeys found, Predicate<String> isConfigured) {}
+
+    private StoreKeys(Start start, ClusterKey key, boolean sealing) {
+        this.holder = start.holder();
         this.key = key;
-        this.alone = alone;
+        this.sealer = key.sealer(new SecureRandom());
+        this.alone = start.others().isEmpty();
+        this.isConfigured = start.isConfigured();
+        this.sealing = sealing;
+        this.files = filesOf(holder);
     }
 
-    /**
-     * Makes the key of a new store, or finds that of the metadata.
-     *
-     * @param acceptLoss whether to go on if no directory has that key
-     */
-    static StoreKeys open(
-            StoreDirectories directories, MetadataClient metadata, boolean acceptLoss, SecureRandom random)
-            throws StartException, IOException {
-        StoreDirectory holder = directories.first();
-        List<StoreDirectory> others =
-                directories.all().stream().filter(other -> other != holder).toList();
-        if (directories.isNew()) {
-            ClusterKey made = ClusterKey.make(random);
-            made.save(holder.inside(StoreDirectory.KEYS));
-            return new StoreKeys(holder, made, others.isEmpty());
-        }
-        KeyChecks checks = KeyChecks.ofRunning(metadata);
-        return acceptLoss ? chooseAcceptingLoss(holder, others, checks, random) : choose(holder, others, checks);
+    private KeyFiles filesOf(StoreDirectory directory) {
+        return new KeyFiles(directory.existing(StoreDirectory.KEYS), sealer, this::seals);
+    }
+
+    private boolean seals(String name) {
+        return sealing
+                && !name.equals(TlsIdentity.CERTIFICATE_FILE)
+                && (name.equals(RootCredentials.FILE) || !isConfigured.test(name));
+    }
+
+    /** Begins with a key that is not stored yet. No secret is written plain before it is known whether the key is shared. */
+    static StoreKeys withNewKey(Start start, ClusterKey key) throws StartException {
+        start.holder().inside(StoreDirectory.KEYS);
+        return new StoreKeys(start, key, true);
     }
 
     /** Like {@link #choose}, but without an intact cluster key it takes any that is there, or makes one. */
-    static StoreKeys chooseAcceptingLoss(
-            StoreDirectory holder, List<StoreDirectory> others, KeyChecks checks, SecureRandom random)
+    static StoreKeys chooseAcceptingLoss(Start start, KeyChecks checks, SecureRandom random)
             throws StartException, IOException {
-        List<byte[]> found = new ArrayList<>();
-        for (StoreDirectory directory :
-                Stream.concat(Stream.of(holder), others.stream()).toList()) {
-            FileSystem keys = directory.existing(StoreDirectory.KEYS);
-            if (keys.exists(ClusterKey.FILE)) {
-                // The error may pass, and the file may be the only intact one.
-                found.add(read(keys, ClusterKey.FILE)
-                        .orElseThrow(() -> new StartException("keys/" + ClusterKey.FILE + " in " + directory.path()
-                                + " cannot be read: make it readable, or move it away")));
-            }
+        List<byte[]> found = start.found().candidates();
+        if (!start.found().unreadable().isEmpty()) {
+            // The error may pass, and the file may be the only intact one.
+            throw new StartException(
+                    start.found().unreadable().getFirst() + " cannot be read: make it readable, or move it away");
         }
         if (found.stream().anyMatch(checks::isClusterKey)) {
-            return choose(holder, others, checks);
+            return choose(start, Optional.empty(), checks);
         }
-        LOG.warn(
-                "keys/{} is lost, which is accepted: access keys and encrypted objects that need it cannot be used",
-                ClusterKey.FILE);
-        if (found.stream().noneMatch(content -> content.length == ClusterKey.BYTES)) {
-            put(
-                    holder.inside(StoreDirectory.KEYS),
-                    ClusterKey.FILE,
-                    ClusterKey.make(random).bytes());
-        }
-        return choose(holder, others, new KeyChecks(List.of()));
+        LOG.warn("the cluster key is lost, which is accepted: all objects and secrets that it encrypts are lost");
+        boolean hasAny = found.stream().anyMatch(content -> content.length == ClusterKey.BYTES);
+        return choose(
+                start, hasAny ? Optional.empty() : Optional.of(ClusterKey.make(random)), new KeyChecks(List.of()));
     }
 
     /**
-     * Puts the intact copy of each file into the holder. A file that is missing there stays so, because deleting it asks for a new one, unless the
-     * cluster's key is missing too.
+     * Finds the cluster key, and puts the intact copy of each other file into the holder. A file that is missing there stays so, because deleting it
+     * asks for a new one, unless the cluster key or its share is missing too.
+     *
+     * @param known a key that this process has in memory
      */
-    static StoreKeys choose(StoreDirectory holder, List<StoreDirectory> others, KeyChecks checks)
+    static StoreKeys choose(Start start, Optional<ClusterKey> known, KeyChecks checks)
             throws StartException, IOException {
-        List<Map<String, byte[]>> copies = new ArrayList<>();
-        copies.add(readable(holder));
-        others.forEach(other -> copies.add(readable(other)));
-        byte[] content = best(
-                        copies,
-                        ClusterKey.FILE,
-                        checks::isClusterKey,
-                        candidate -> checks.countOpened(ClusterKey.of(candidate)))
-                .orElseThrow(() -> new StartException("keys/" + ClusterKey.FILE
-                        + (copies.stream().anyMatch(copy -> copy.containsKey(ClusterKey.FILE))
-                                ? " is damaged, and no directory has an intact copy"
-                                : " is missing or unreadable")
-                        + ": without it no access key works; bring it back, or give --accept-lost-key"
-                        + " to go on without the secrets and encrypted objects that need it"));
-        StoreKeys keys = new StoreKeys(holder, ClusterKey.of(content), others.isEmpty());
+        List<byte[]> candidates = new ArrayList<>(start.found().candidates());
+        known.ifPresent(key -> candidates.add(key.bytes()));
+        ClusterKey key = best(candidates, checks::isClusterKey, one -> checks.countOpened(ClusterKey.of(one)))
+                .map(ClusterKey::of)
+                .orElseThrow(() -> new StartException(start.found().whyLost()
+                        + ". Without the key, all objects and access keys are lost;"
+                        + " --accept-lost-key starts the store without them"));
+        FileSystem stored = start.holder().inside(StoreDirectory.KEYS);
+        StoreKeys keys = new StoreKeys(start, key, start.found().hasShares() && !stored.exists(ClusterKey.FILE));
+        List<Map<String, byte[]>> copies = Stream.concat(Stream.of(start.holder()), start.others().stream())
+                .map(keys::readable)
+                .toList();
         keys.root = best(
-                        copies,
-                        RootCredentials.FILE,
+                        copies.stream()
+                                .flatMap(copy -> Optional.ofNullable(copy.get(RootCredentials.FILE)).stream())
+                                .toList(),
                         candidate -> RootCredentials.parse(candidate).isPresent(),
                         candidate -> checks.isCurrent(
-                                        RootCredentials.parse(candidate).orElseThrow(), keys.key)
+                                        RootCredentials.parse(candidate).orElseThrow(), key)
                                 ? 1
                                 : 0)
                 .orElse(null);
@@ -145,9 +147,7 @@ final class StoreKeys {
                 .findFirst()
                 .map(StoreKeys::certificateIn)
                 .orElse(Map.of());
-        if (!holder.inside(StoreDirectory.KEYS).exists(ClusterKey.FILE)) {
-            keys.takeMissing(copies);
-        }
+        keys.takeMissing(copies, stored.list("").stream().noneMatch(KeyFiles::isOfClusterKey));
         if (!keys.files.exists(RootCredentials.FILE)) {
             keys.root = null; // the pair in the other directories is revoked, and must not replace the new one
         }
@@ -157,11 +157,8 @@ final class StoreKeys {
 
     /** The valid content with the highest score; among equals the most frequent one, and then the first. */
     private static Optional<byte[]> best(
-            List<Map<String, byte[]>> copies, String name, Predicate<byte[]> isValid, ToLongFunction<byte[]> score) {
-        List<ByteBuffer> found = copies.stream()
-                .flatMap(copy -> Optional.ofNullable(copy.get(name)).stream())
-                .map(ByteBuffer::wrap)
-                .toList();
+            List<byte[]> contents, Predicate<byte[]> isValid, ToLongFunction<byte[]> score) {
+        List<ByteBuffer> found = contents.stream().map(ByteBuffer::wrap).toList();
         return found.stream()
                 .distinct()
                 .map(Buffers::bytes)
@@ -171,21 +168,59 @@ final class StoreKeys {
                         .reversed());
     }
 
-    /** The cluster's key is written last, so that an interrupted start does this again. */
-    private void takeMissing(List<Map<String, byte[]>> copies) throws IOException {
-        Map<String, byte[]> wanted = new TreeMap<>();
-        copies.stream()
-                .filter(copy -> Arrays.equals(copy.get(ClusterKey.FILE), key.bytes()))
-                .findFirst()
-                .ifPresent(wanted::putAll);
-        wanted.remove(ClusterKey.FILE);
-        for (Map.Entry<String, byte[]> file : wanted.entrySet()) {
-            if (!files.exists(file.getKey())) {
+    /**
+     * Replaces the sealed files that do not open. One that a start can make again is deleted if it has no intact copy.
+     *
+     * @param all whether to take the missing files too. The cluster key is written later, so an interrupted start does this again
+     */
+    private void takeMissing(List<Map<String, byte[]>> copies, boolean all) throws IOException {
+        for (Map<String, byte[]> copy : copies) {
+            for (Map.Entry<String, byte[]> file : copy.entrySet()) {
+                if (files.isUnopenable(file.getKey()) || all && !files.exists(file.getKey())) {
+                    files.replace(file.getKey(), file.getValue());
+                    LOG.warn(
+                            "keys/{} in {} was missing or damaged, and is taken from another directory",
+                            file.getKey(),
+                            holder.path());
+                }
+            }
+        }
+        for (String name : List.of(RootCredentials.FILE, TlsIdentity.KEY_FILE)) {
+            if (files.isUnopenable(name)) {
+                LOG.warn("keys/{} in {} is lost, because no directory has an intact copy", name, holder.path());
+                files.delete(name);
+            }
+        }
+    }
+
+    /** Puts back the files of a backup, by their names. Those that are there may be newer, and stay. */
+    void restore(Map<String, byte[]> backup) throws IOException {
+        for (Map.Entry<String, byte[]> file : backup.entrySet()) {
+            if (!files.exists(file.getKey()) || files.isUnopenable(file.getKey())) {
                 files.replace(file.getKey(), file.getValue());
             }
         }
-        key.save(files);
-        LOG.warn("the keys in {} were missing, and are taken from another directory", holder.path());
+    }
+
+    /** Sets the form in which {@link #repair} and {@link #copyTo} store the files from now on. */
+    void follow(boolean isShared, Optional<FileSystem> placeForRoot) {
+        sealing = isShared;
+        rootPlace = placeForRoot;
+    }
+
+    boolean hasRootFile() {
+        return root != null || KeyFiles.read(files, RootCredentials.FILE).isPresent();
+    }
+
+    /** Warns of the secrets that cannot be sealed. */
+    void warnOfPlainFiles() throws IOException {
+        for (String name : sealing ? names(files) : List.<String>of()) {
+            if (!seals(name) && !name.equals(TlsIdentity.CERTIFICATE_FILE)) {
+                LOG.warn(
+                        "keys/{} stays readable on every drive, because the configuration names it: move it to the system disk",
+                        name);
+            }
+        }
     }
 
     ClusterKey clusterKey() {
@@ -218,24 +253,43 @@ final class StoreKeys {
         }
     }
 
-    /** Replaces the damaged files beside the metadata that are in use. */
+    /** Replaces the damaged files beside the metadata that are in use, and brings all into their present form. */
     void repair() throws IOException {
-        for (Map.Entry<String, byte[]> file : verified().entrySet()) {
+        Map<String, byte[]> verified = verified();
+        for (Map.Entry<String, byte[]> file : verified.entrySet()) {
             String name = file.getKey();
             // Without a second copy, a well-formed pair cannot be told from one that an operator has put there.
             boolean edited = alone
                     && name.equals(RootCredentials.FILE)
-                    && read(files, name).flatMap(RootCredentials::parse).isPresent();
+                    && KeyFiles.read(files, name)
+                            .flatMap(RootCredentials::parse)
+                            .isPresent();
             if (!edited && files.exists(name) && put(files, name, file.getValue())) {
                 LOG.warn("keys/{} in {} was damaged, and is replaced with an intact copy", name, holder.path());
             }
         }
+        boolean wasLinked =
+                rootFile().isPresent() && files.linkTarget(RootCredentials.FILE).equals(rootFile());
+        files.conform(rootFile());
+        Optional<FileSystem> place = rootPlace;
+        byte[] pair = verified.get(RootCredentials.FILE);
+        if (place.isPresent() && sealing && pair != null) {
+            place.get().createDirectories("");
+            put(place.get(), RootCredentials.FILE, pair);
+        } else if (place.isPresent() && (sealing || wasLinked)) {
+            place.get().destroy(RootCredentials.FILE);
+        }
     }
 
-    /** Gives another directory the keys and the file {@code store}. Writes only the files that are missing or differ. */
+    private Optional<String> rootFile() {
+        return rootPlace.flatMap(place -> place.realPath(RootCredentials.FILE));
+    }
+
+    /** Gives another directory these files and the file {@code store}. Writes only the files that are missing or differ. */
     void copyTo(StoreDirectory directory) throws IOException, StartException {
         Map<String, byte[]> intact = intact();
-        FileSystem copy = directory.inside(StoreDirectory.KEYS);
+        directory.inside(StoreDirectory.KEYS);
+        KeyFiles copy = filesOf(directory);
         for (Map.Entry<String, byte[]> file : intact.entrySet()) {
             boolean existed = copy.exists(file.getKey());
             if (put(copy, file.getKey(), file.getValue()) && existed) {
@@ -246,6 +300,7 @@ final class StoreKeys {
             // The pair is revoked, and a start from that directory would bring it back.
             copy.delete(RootCredentials.FILE);
         }
+        copy.conform(rootFile());
         directory.takeStoreFileOf(holder);
     }
 
@@ -253,6 +308,7 @@ final class StoreKeys {
     SortedMap<String, byte[]> belongings() throws IOException {
         SortedMap<String, byte[]> found = new TreeMap<>();
         found.put(StoreDirectory.STORE, holder.storeContent());
+        found.put(BackupSource.CLUSTER_KEY, key.bytes());
         intact().forEach((name, content) -> found.put(StoreDirectory.KEYS + "/" + name, content));
         return found;
     }
@@ -261,10 +317,10 @@ final class StoreKeys {
     private Map<String, byte[]> intact() throws IOException {
         Map<String, byte[]> intact = verified();
         for (String name : names(files)) {
-            if (!name.equals(ClusterKey.FILE)
-                    && !name.equals(RootCredentials.FILE)
-                    && !KeyChecks.TLS_FILES.contains(name)) {
-                intact.put(name, files.readSmall(name, MAX_BYTES));
+            if (!name.equals(RootCredentials.FILE)
+                    && !KeyChecks.TLS_FILES.contains(name)
+                    && !files.isUnopenable(name)) {
+                intact.put(name, files.readSmall(name, KeyFiles.MAX_BYTES));
             }
         }
         return intact;
@@ -273,10 +329,9 @@ final class StoreKeys {
     /** The right contents of the holder's files. One that is damaged and has no intact copy is left out. */
     private Map<String, byte[]> verified() throws IOException {
         Map<String, byte[]> verified = new LinkedHashMap<>();
-        verified.put(ClusterKey.FILE, key.bytes());
         if (files.exists(RootCredentials.FILE)) {
             if (root == null) {
-                root = read(files, RootCredentials.FILE)
+                root = KeyFiles.read(files, RootCredentials.FILE)
                         .filter(content -> RootCredentials.parse(content).isPresent())
                         .orElse(null);
             }
@@ -302,27 +357,23 @@ final class StoreKeys {
 
     /** Returns whether the file had to be written. */
     private static boolean put(FileSystem keys, String name, byte[] content) throws IOException {
-        Optional<byte[]> before = read(keys, name);
+        Optional<byte[]> before = KeyFiles.read(keys, name);
         if (before.isPresent() && Arrays.equals(before.get(), content)) {
             return false;
-        }
-        if (before.isPresent() && name.equals(ClusterKey.FILE)) {
-            keys.replace(REPLACED_KEY, before.get());
         }
         keys.replace(name, content);
         return true;
     }
 
-    private static List<String> names(FileSystem keys) throws IOException {
+    /** The names of the files that are copied and backed up. */
+    private static List<String> names(KeyFiles keys) throws IOException {
         return keys.list("").stream()
-                .filter(name -> !name.endsWith(FileSystem.TEMPORARY_SUFFIX)
-                        && !name.equals(StoreDirectory.LOST_AND_FOUND)
-                        && !name.equals(REPLACED_KEY))
+                .filter(name -> !name.equals(KeyFiles.REPLACED_KEY))
                 .toList();
     }
 
-    private static Map<String, byte[]> readable(StoreDirectory directory) {
-        FileSystem keys = directory.existing(StoreDirectory.KEYS);
+    private Map<String, byte[]> readable(StoreDirectory directory) {
+        KeyFiles keys = filesOf(directory);
         try {
             return read(keys, names(keys));
         } catch (IOException e) {
@@ -333,17 +384,7 @@ final class StoreKeys {
 
     private static Map<String, byte[]> read(FileSystem keys, List<String> names) {
         Map<String, byte[]> found = new TreeMap<>();
-        names.forEach(name -> read(keys, name).ifPresent(content -> found.put(name, content)));
+        names.forEach(name -> KeyFiles.read(keys, name).ifPresent(content -> found.put(name, content)));
         return found;
-    }
-
-    /** Empty if the file is missing or unreadable. */
-    private static Optional<byte[]> read(FileSystem keys, String name) {
-        try {
-            return Optional.of(keys.readSmall(name, MAX_BYTES));
-        } catch (IOException e) {
-            LOG.debug("can't read keys/{}", name, e);
-            return Optional.empty();
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.coffer.deploy.single;
 
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
@@ -16,6 +17,7 @@ import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.role.KeyChecks;
+import io.coffer.gateway.core.tls.TlsIdentity;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.consensus.LogPosition;
@@ -35,13 +37,16 @@ import java.util.TreeMap;
 public final class StoreRestore {
     private final List<StoreDirectory> directories = new ArrayList<>();
     private final RestoreSource backup;
+    private final Map<String, String> environment;
 
     /** @param paths all directories of the store, new ones in the place of lost ones */
-    public StoreRestore(List<String> paths, RestoreSource backup) throws StartException {
+    public StoreRestore(List<String> paths, RestoreSource backup, Map<String, String> environment)
+            throws StartException {
         for (String path : paths) {
             directories.add(StoreDirectory.at(path));
         }
         this.backup = backup;
+        this.environment = environment;
     }
 
     /** @throws DamagedException if a file beside the metadata is damaged, even one that a restore can do without */
@@ -126,6 +131,7 @@ public final class StoreRestore {
             Map<String, byte[]> belongings = new TreeMap<>(backup.belongings());
             StoreDirectory.Identity identity;
             Map<GroupId, LogPosition> positions;
+            int tolerated;
             try (RestoredMetadata states = backup.unpack(restore)) {
                 identity = checkedIdentity(backup, states);
                 for (String file : damagedKeys(backup)) {
@@ -134,13 +140,15 @@ public final class StoreRestore {
                             file
                                     + " is left out, because it is damaged in the backup. A start makes a new one if it needs one.");
                 }
+                tolerated = KeyPlaces.tolerated(states.map());
                 survey(states, identity);
                 positions = backup.renew(states, Optional.empty());
             }
             for (StoreDirectory directory : directories) {
                 directory.settle(identity.cluster());
             }
-            holder.restore(belongings);
+            holder.write(identity);
+            restoreKeys(holder, identity, belongings, tolerated);
             restore.finish(new MetaServerIdentity(identity.cluster(), identity.node()), "", positions);
             restored = true;
         } finally {
@@ -150,6 +158,44 @@ public final class StoreRestore {
         }
         backup.tell("The backup that was completed at " + backup.summary().time() + " is restored in " + holder.path()
                 + ": start the store.");
+    }
+
+    /** Shares the cluster key as a start would. A whole key goes to the holder alone, and the next start copies it. */
+    private void restoreKeys(
+            StoreDirectory holder, StoreDirectory.Identity identity, Map<String, byte[]> belongings, int tolerated)
+            throws StartException, IOException {
+        Optional<String> system = KeyPlaces.systemPlace(environment, identity.cluster());
+        FoundKeys found = FoundKeys.in(directories, system);
+        // Only a start knows which of an operator's files the configuration names.
+        StoreKeys keys = StoreKeys.withNewKey(
+                new StoreKeys.Start(holder, List.of(), found, name -> !name.equals(TlsIdentity.KEY_FILE)),
+                backup.clusterKey());
+        Map<String, byte[]> files = new TreeMap<>();
+        String prefix = StoreDirectory.KEYS + "/";
+        belongings.forEach((path, content) -> {
+            if (path.startsWith(prefix) && !path.equals(BackupSource.CLUSTER_KEY)) {
+                files.put(path.substring(prefix.length()), content);
+            }
+        });
+        keys.restore(files);
+
+        KeyPlaces places = new KeyPlaces(keys, found, system, 0, new SecureRandom());
+        boolean mayShare = backup.summary().point().clusterVersion() >= KnownVersions.RELEASE_0_6;
+        List<StoreDirectory> mounted = directories.stream()
+                .filter(directory -> !directory.awaitsMount())
+                .toList();
+        List<KeyShares.Place> chosen = new ArrayList<>();
+        for (StoreDirectory directory : mayShare && places.couldShare(mounted, tolerated) ? mounted : List.of(holder)) {
+            try {
+                KeyShares.Place place = places.create(directory);
+                directory.write(identity);
+                chosen.add(place);
+            } catch (IOException e) {
+                backup.tell(directory.path() + " gets no share of the cluster key: " + e.getMessage());
+            }
+        }
+        places.arrange(chosen, mayShare, tolerated, _ -> {});
+        keys.repair();
     }
 
     /** Lists the disks. It holds the disks' locks meanwhile: a server that still uses them is in the way. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Starts single-node deployments in this process, and sends them requests and commands. A command returns its exit code and its output. */
-final class LocalStores {
+public final class LocalStores {
     private static final String ACCESS_KEY = "AKIACOFFERTEST000000";
     private static final String SECRET_KEY = "a-secret-for-tests";
 
@@ -76,7 +76,7 @@ final class LocalStores {
     }
 
     /** An admin command that needs no server. */
-    static String run(String... words) {
+    public static String run(String... words) {
         return execute(new AdminCommand().commandLine(words).getCommandSpec(), words);
     }
 

@@ -196,19 +196,22 @@ final class RottenStoreTest {
     }
 
     @Test
-    void objectsAreReachableWithoutAnIntactKeyOnceTheLossIsAccepted() throws Exception {
+    void aStoreWithoutAnIntactKeyTakesNewObjectsOnceTheLossIsAccepted() throws Exception {
         try (CofferServer server = start("a")) {
             fill(server);
         }
         Path file = temp.resolve("a").resolve(BackupSource.CLUSTER_KEY);
         byte[] damaged = flipped(0).apply(Files.readAllBytes(file));
         Files.write(file, damaged);
-        assertThatThrownBy(() -> start("a")).hasMessageContaining("--accept-lost-key");
+        assertThatThrownBy(() -> start("a")).hasMessageContainingAll("all objects", "--accept-lost-key");
 
         LocalStores.start(List.of(temp.resolve("a")), new AcceptedLosses(false, true))
                 .close();
         try (CofferServer server = start("a")) {
-            assertThat(send(server, "GET", "object", new byte[0])).isEqualTo(OBJECT);
+            assertThatThrownBy(() -> send(server, "GET", "object", new byte[0]))
+                    .hasMessageContaining("ServiceUnavailable");
+            send(server, "PUT", "new", OBJECT);
+            assertThat(send(server, "GET", "new", new byte[0])).isEqualTo(OBJECT);
             assertThat(admin(server, "backup", "create", temp.resolve("backups").toString(), "--unencrypted"))
                     .startsWith("0 ");
         }

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -247,7 +248,11 @@ class StoreDirectoriesTest {
         byte[] intact = Files.readAllBytes(temp.resolve("one/store"));
         List<StoreDirectory> both = look("one", "two").all();
         ClusterKey.of(new byte[ClusterKey.BYTES]).save(both.getFirst().inside(StoreDirectory.KEYS));
-        StoreKeys keys = StoreKeys.choose(both.getFirst(), List.of(both.getLast()), new KeyChecks(List.of()));
+        StoreKeys keys = StoreKeys.choose(
+                new StoreKeys.Start(
+                        both.getFirst(), List.of(both.getLast()), FoundKeys.in(both, Optional.empty()), _ -> false),
+                Optional.empty(),
+                new KeyChecks(List.of()));
         for (int at = 0; at < intact.length; at++) {
             flip("one/store", at);
             assertThat(keys.belongings().get("store")).isEqualTo(intact);

@@ -4,11 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.PendingCalls;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.deploy.config.RootCredentials;
@@ -20,9 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +43,8 @@ final class StoreKeysTest {
     private final SecureRandom random = new SecureRandom();
     private final ClusterKey key = ClusterKey.make(random);
     private final KeyChecks checks = new KeyChecks(List.of(sealed("ROOT", key)));
+
+    private boolean shared;
 
     @TempDir
     private Path temp;
@@ -53,8 +63,31 @@ final class StoreKeysTest {
         return StoreDirectory.at(temp.resolve(name).toString());
     }
 
+    private StoreKeys.Start look(List<StoreDirectory> others) throws Exception {
+        return new StoreKeys.Start(
+                directory("a"),
+                others,
+                FoundKeys.in(List.of(directory("a"), directory("b")), Optional.empty()),
+                "configured"::equals);
+    }
+
     private StoreKeys start(KeyChecks with) throws Exception {
-        return StoreKeys.choose(directory("a"), List.of(directory("b")), with);
+        return arrange(StoreKeys.choose(look(List.of(directory("b"))), Optional.empty(), with));
+    }
+
+    /** Stores the cluster key as if each directory were on a drive of its own, and has the holder's other files follow. */
+    private StoreKeys arrange(StoreKeys keys) throws Exception {
+        List<KeyShares.Place> places = new ArrayList<>();
+        for (String name : List.of("a", "b")) {
+            places.add(new KeyShares.Place(
+                    name, directory(name).inside(StoreDirectory.KEYS), Set.of(name), false, PendingCalls.Action::run));
+        }
+        new KeyShares(keys.clusterKey(), 0, false, random)
+                .arrange(
+                        places, Optional.empty(), (_, _) -> Optional.of("whole").filter(_ -> !shared), _ -> {});
+        keys.follow(shared, Optional.of(RealFileSystem.at(temp.resolve("system"))));
+        keys.repair();
+        return keys;
     }
 
     @BeforeEach
@@ -90,7 +123,7 @@ final class StoreKeysTest {
         assertThat(keys.belongings())
                 .containsEntry("keys/" + name, intact)
                 .containsOnlyKeys("store", "keys/cluster.key", "keys/root", "keys/key.pem", "keys/certificate.pem");
-        keys.repair();
+        arrange(keys);
         assertThat(inUse).hasBinaryContent(intact);
 
         flip(copy, at);
@@ -155,7 +188,7 @@ final class StoreKeysTest {
     }
 
     private StoreKeys startAcceptingLoss() throws Exception {
-        return StoreKeys.chooseAcceptingLoss(directory("a"), List.of(directory("b")), checks, random);
+        return arrange(StoreKeys.chooseAcceptingLoss(look(List.of(directory("b"))), checks, random));
     }
 
     @Test
@@ -187,11 +220,119 @@ final class StoreKeysTest {
     @Test
     void aRootPairThatWasChangedInEveryDirectoryStays() throws Exception {
         RootCredentials changed = new RootCredentials("OTHER", "another-secret", false);
-        StoreKeys alone = StoreKeys.choose(directory("a"), List.of(), checks);
+        StoreKeys alone = StoreKeys.choose(look(List.of()), Optional.empty(), checks);
         changed.save(alone.files());
         alone.repair();
         changed.save(directory("b").existing(StoreDirectory.KEYS));
         start(checks);
         assertThat(RootCredentials.keptIn(temp.resolve("a").toString())).contains(changed);
+    }
+
+    private StoreKeys share() throws Exception {
+        shared = true;
+        StoreKeys keys = start(checks);
+        keys.copyTo(directory("b"));
+        return keys;
+    }
+
+    private List<String> stored(String name) throws Exception {
+        return directory(name).existing(StoreDirectory.KEYS).list("");
+    }
+
+    @Test
+    void whileTheKeyIsSharedSecretsAreSealedAndBackupsStayTheSame() throws Exception {
+        for (String name : List.of("own", "configured", "cluster.key.replaced")) {
+            Files.writeString(temp.resolve("a/keys/" + name), name);
+        }
+        Map<String, byte[]> backup = start(checks).belongings();
+        List<String> plain = stored("a");
+
+        StoreKeys keys = share();
+        assertThat(stored("b"))
+                .containsExactly(
+                        "certificate.pem",
+                        "cluster.key.share-1",
+                        "configured",
+                        "key.pem.sealed",
+                        "own.sealed",
+                        "root",
+                        "root.sealed");
+        assertThat(stored("a"))
+                .containsAll(stored("b"))
+                .contains("cluster.key.replaced.sealed")
+                .hasSize(8);
+        assertThat(keys.belongings()).usingRecursiveComparison().isEqualTo(backup);
+        for (String name : List.of("a", "b")) {
+            assertThat(Files.readSymbolicLink(temp.resolve(name + "/keys/root")))
+                    .isEqualTo(temp.resolve("system/root"));
+        }
+        Files.delete(temp.resolve("system/root"));
+        keys = share();
+        assertThat(temp.resolve("b/keys/root")).hasBinaryContent(backup.get("keys/root"));
+
+        shared = false;
+        arrange(keys).copyTo(directory("b"));
+        assertThat(stored("a")).isEqualTo(plain);
+        assertThat(temp.resolve("system")).isEmptyDirectory();
+        backup.forEach((path, content) -> assertThat(temp.resolve("b/" + path)).hasBinaryContent(content));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"root", "key.pem", "own"})
+    void aDamagedSealedFileIsTakenFromAnotherDirectory(String name) throws Exception {
+        Files.writeString(temp.resolve("a/keys/own"), "of an operator");
+        byte[] intact = share().files().readSmall(name, 4096);
+        flip(temp.resolve("a/keys/" + name + ".sealed"), 20);
+        assertThat(share().files().readSmall(name, 4096)).isEqualTo(intact);
+    }
+
+    @Test
+    void aLinkOfAnOperatorAndItsTargetStay() throws Exception {
+        Path target = Files.move(temp.resolve("a/keys/key.pem"), temp.resolve("renewed.pem"));
+        byte[] content = Files.readAllBytes(target);
+        Files.createSymbolicLink(temp.resolve("a/keys/key.pem"), target);
+        share();
+        assertThat(temp.resolve("a/keys/key.pem")).isSymbolicLink().hasBinaryContent(content);
+        assertThat(stored("b")).contains("key.pem.sealed").doesNotContain("key.pem");
+    }
+
+    @Test
+    void aSingleShareNamesTheOthersAndOutlastsTheAcceptedLoss() throws Exception {
+        share();
+        Path aside = Files.move(temp.resolve("b/keys"), temp.resolve("aside"));
+        assertThatThrownBy(() -> start(checks))
+                .hasMessageContainingAll("bring back one of", "b", "all objects", "--accept-lost-key");
+        assertThat(StoreKeys.choose(look(List.of()), Optional.of(key), checks).clusterKey())
+                .as("in a failover")
+                .isEqualTo(key);
+
+        StoreKeys lost = startAcceptingLoss();
+        assertThat(lost.clusterKey()).isNotEqualTo(key);
+        assertThat(RootCredentials.find(Map.of(), lost.files(), random).made()).isTrue();
+
+        directory("b").existing("").deleteRecursively(StoreDirectory.KEYS);
+        Files.move(aside, temp.resolve("b/keys"));
+        assertThat(start(checks).clusterKey()).isEqualTo(key);
+    }
+
+    @Test
+    void aFileIsReadableAfterACrashAtAnyStepOfSealingOrUnsealing() throws Exception {
+        byte[] content = "a private key".getBytes(UTF_8);
+        for (boolean seals : List.of(true, false)) {
+            boolean crashed = true;
+            for (int step = 1; crashed; step++) {
+                CrashableFileSystem disk = new CrashableFileSystem();
+                new KeyFiles(disk, key.sealer(random), _ -> !seals).replace("key.pem", content);
+                KeyFiles files = new KeyFiles(disk, key.sealer(random), _ -> seals);
+                disk.powerOffAtOperation(disk.operations() + step);
+                crashed = catchThrowable(() -> files.conform(Optional.empty())) != null;
+                disk.crash(new Random(step));
+                assertThat(files.readSmall("key.pem", 99)).isEqualTo(content);
+                files.conform(Optional.empty());
+                assertThat(disk.list(""))
+                        .filteredOn(name -> seals || !name.endsWith(FileSystem.TEMPORARY_SUFFIX))
+                        .containsExactly(seals ? "key.pem.sealed" : "key.pem");
+            }
+        }
     }
 }

@@ -181,9 +181,12 @@ class LostDirectoryIT {
             CofferCommand.admin(admin, "disk", "drain", disk);
             Awaitility.await()
                     .atMost(PATIENCE.multipliedBy(2))
+                    .ignoreExceptions() // the store fails over to the other directory
                     .until(() -> CofferCommand.admin(admin, "disk", "drains")
                             .toString()
                             .contains("EMPTY"));
+            assertThat(directories.getFirst().resolve("keys")).isEmptyDirectory();
+            assertThat(directories.getFirst().resolve("meta")).isEmptyDirectory();
             assertThat(store.stop()).isZero();
         }
         try (StoreProcess store = StoreProcess.start(directories.subList(1, 2), oneCopy);

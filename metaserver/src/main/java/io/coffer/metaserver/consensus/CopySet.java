@@ -214,7 +214,7 @@ public final class CopySet implements Closeable {
             return;
         }
         if (known != null) {
-            if (!retire(known)) {
+            if (!retire(known, CopyDirectory.GONE)) {
                 return;
             }
             synchronized (this) {
@@ -252,13 +252,29 @@ public final class CopySet implements Closeable {
                 return;
             }
         }
-        retire(known);
+        retire(known, CopyDirectory.GONE);
+    }
+
+    /** Stops keeping a copy in a directory, and closes its files, so that they can be destroyed. Does nothing if there is none. */
+    public void leave(String path) throws IOException {
+        if (live.path().equals(path)) {
+            throw new IOException("its metadata are in use");
+        }
+        CopyDirectory known = known(path);
+        if (known != null) {
+            if (!retire(known, "its disk is drained")) {
+                throw new IOException("the other directories cannot record that it leaves");
+            }
+            synchronized (this) {
+                membership.remove(known);
+            }
+        }
     }
 
     /** Closes all files of a copy, so that its drive can be mounted again. Returns false if the live directory cannot note the loss. */
-    private boolean retire(CopyDirectory gone) throws IOException {
+    private boolean retire(CopyDirectory gone, String why) throws IOException {
         synchronized (this) {
-            membership.drop(gone, new IOException(CopyDirectory.GONE));
+            membership.drop(gone, new IOException(why));
             if (gone.member) {
                 return false;
             }
@@ -286,7 +302,7 @@ public final class CopySet implements Closeable {
         for (CopyDirectory other : all) {
             try {
                 if (!other.isThere()) {
-                    retire(other);
+                    retire(other, CopyDirectory.GONE);
                 }
             } catch (IOException e) {
                 LOG.debug("the copy in {} will be checked again later", other.path(), e);

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
@@ -120,7 +121,9 @@ sealed interface ClusterDisks extends AutoCloseable {
         String certificate = config.tls().certificate();
         for (String directory : config.directories()) {
             Path keys = Path.of(directory, RootCredentials.KEYS);
-            if (DiskPaths.answers(keys)) {
+            // A drained directory has no keys.
+            if (DiskPaths.answers(keys)
+                    && Objects.requireNonNullElse(keys.toFile().list(), new String[0]).length > 0) {
                 key = key.isPresent() ? key : RootCredentials.keptIn(directory);
                 certificate = certificate.isEmpty()
                         ? keys.resolve(TlsIdentity.CERTIFICATE_FILE).toString()

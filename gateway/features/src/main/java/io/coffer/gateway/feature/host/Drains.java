@@ -12,11 +12,13 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.value.KeyCustody;
 import io.coffer.common.placement.DrainForecast;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.RepairSurvey;
 import io.coffer.gateway.feature.host.HostException.Reason;
 import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -34,8 +36,9 @@ public final class Drains {
      *
      * @param volumes the volumes that still need the disk
      * @param obstacle the reason why the drain is blocked
+     * @param erasing whether only the destruction of its keys and metadata is left
      */
-    public record Progress(Disk disk, int volumes, long leftBytes, Optional<String> obstacle) {}
+    public record Progress(Disk disk, int volumes, long leftBytes, Optional<String> obstacle, boolean erasing) {}
 
     /**
      * @param statuses asks a node for the status of its disks; empty if it does not answer
@@ -49,12 +52,30 @@ public final class Drains {
     }
 
     /** The progress of the disks that are being drained, or that hold members of another class. */
-    public List<Progress> all(ClusterMap map) {
+    public List<Progress> all(ClusterMap map) throws RequestException {
         DrainForecast forecast = forecast(map);
-        return map.disks().values().stream()
-                .filter(disk -> map.isDraining(disk.id()) || !leaving(map, disk).isEmpty())
-                .map(disk -> progress(map, forecast, disk))
-                .toList();
+        List<Progress> all = new ArrayList<>();
+        for (Disk disk : map.disks().values()) {
+            if (map.isDraining(disk.id()) || !leaving(map, disk).isEmpty()) {
+                Progress moved = progress(map, forecast, disk);
+                all.add(moved.volumes() == 0 ? erasure(disk) : moved);
+            }
+        }
+        return all;
+    }
+
+    /** The progress of a disk without volumes. A single node still has to destroy the keys and the metadata beside it, unless it has failed. */
+    private Progress erasure(Disk disk) throws RequestException {
+        KeyCustody custody = KeyCustody.in(metadata).read().value();
+        if (custody.of(disk.id()).erased()) {
+            return new Progress(disk, 0, 0, Optional.empty(), false);
+        }
+        boolean erasing = !custody.equals(KeyCustody.NONE) && disk.state() != Disk.State.FAILED;
+        Optional<String> obstacle = erasing && disk.state() == Disk.State.READ_ONLY && !disk.isFull()
+                ? Optional.of("the keys and metadata on this disk cannot be destroyed, because it is read-only:"
+                        + " make it writable, or unmount it and treat it as a failed drive")
+                : metadataObstacle(disk);
+        return new Progress(disk, 0, 0, obstacle, erasing);
     }
 
     DrainForecast forecast(ClusterMap map) {
@@ -70,7 +91,8 @@ public final class Drains {
                 disk,
                 left.size(),
                 left.stream().mapToLong(forecast::memberBytes).sum(),
-                obstacle);
+                obstacle,
+                false);
     }
 
     /** All volumes of a disk that is being drained, or else those of another class. */
@@ -154,13 +176,20 @@ public final class Drains {
         }
     }
 
+    private static Optional<String> unfinished(Progress erasure) {
+        return erasure.obstacle()
+                .or(() -> Optional.of(
+                                "the drain of this disk has not finished; its keys and metadata are being destroyed")
+                        .filter(_ -> erasure.erasing()));
+    }
+
     /** The rule of the command proves that no volume uses the disk. It cannot know about the copies of the metadata. */
     public void removeDisk(ClusterMap map, Disk disk) throws HostException, RefusedException, RequestException {
         if (disk.draining()) {
             int left = leaving(map, disk).size();
             Optional<String> need = left > 0
                     ? Optional.of("the drain of this disk has not finished; volumes left: " + left)
-                    : metadataObstacle(disk);
+                    : unfinished(erasure(disk));
             if (need.isPresent()) {
                 throw new HostException(Reason.IN_USE, need.get());
             }

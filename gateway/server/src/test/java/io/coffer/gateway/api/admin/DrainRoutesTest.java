@@ -19,6 +19,8 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.value.KeyCustody;
+import io.coffer.common.metadata.value.KeyCustody.Holding;
 import io.coffer.gateway.core.http.FakeExchange;
 import java.time.Duration;
 import java.time.Instant;
@@ -145,6 +147,21 @@ final class DrainRoutesTest extends AdminFixture {
         assertThat(drain().get("state").asString()).isEqualTo("EMPTY");
         done(run("DELETE", remove, ""));
         assertThat(drain().isMissingNode()).isTrue();
+    }
+
+    @Test
+    void aDiskOfASingleNodeIsEmptyOnlyWhenItsKeysAndMetadataAreDestroyed() throws Exception {
+        dataservers(4);
+        String remove = "/v1/disks/" + disk(1);
+        KeyCustody.in(metadata).update(_ -> new KeyCustody(1, "", Map.of(disk(1), new Holding(1, false, false))));
+        done(post("disks/" + disk(1) + "/drain"));
+        assertThat(drain().get("state").asString()).isEqualTo("MOVING");
+        conflict(run("DELETE", remove, ""), "InUse", "are being destroyed");
+
+        KeyCustody.in(metadata).update(_ -> new KeyCustody(2, "", Map.of(disk(1), new Holding(0, false, true))));
+        copied = false;
+        assertThat(drain().get("state").asString()).isEqualTo("EMPTY");
+        done(run("DELETE", remove, ""));
     }
 
     @Test

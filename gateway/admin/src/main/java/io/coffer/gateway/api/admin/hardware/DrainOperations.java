@@ -58,7 +58,9 @@ final class DrainOperations {
                 disk.node().toString(),
                 map.label(disk.node()),
                 disk.path(),
-                progress.obstacle().isPresent() ? "BLOCKED" : progress.volumes() == 0 ? "EMPTY" : "MOVING",
+                progress.obstacle().isPresent()
+                        ? "BLOCKED"
+                        : progress.volumes() == 0 && !progress.erasing() ? "EMPTY" : "MOVING",
                 progress.volumes(),
                 progress.leftBytes(),
                 progress.obstacle().orElse(""));

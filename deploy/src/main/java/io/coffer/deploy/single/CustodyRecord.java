@@ -1,0 +1,93 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.id.DiskId;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.value.KeyCustody;
+import io.coffer.common.metadata.value.KeyCustody.Holding;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.time.WallClock;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the {@link KeyCustody} of a running store. A write that fails is repeated with the next note, because the key must not wait for the metadata.
+ * Used by one thread at a time.
+ */
+final class CustodyRecord {
+    private static final Logger LOG = LoggerFactory.getLogger(CustodyRecord.class);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Holding NEW = new Holding(0, false, false);
+
+    private final NamedValue<KeyCustody, RequestException> value;
+    private final Map<DiskId, Holding> disks;
+    private KeyCustody stored;
+    private long generation;
+    private String whyWhole;
+    private boolean allowed;
+
+    /** @param earlier the disks from before this start, which have had the whole key if there is no record yet */
+    CustodyRecord(MetadataClient client, Set<DiskId> earlier) throws RequestException {
+        this.value =
+                KeyCustody.in(new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT));
+        this.stored = value.read().value();
+        this.disks = new HashMap<>(stored.disks());
+        this.generation = stored.generation();
+        this.whyWhole = stored.whyWhole();
+        if (stored.equals(KeyCustody.NONE)) {
+            earlier.forEach(disk -> disks.put(disk, Holding.UNKNOWN));
+        }
+    }
+
+    /** The highest generation that any disk has had. */
+    long lastGeneration() {
+        return disks.values().stream().mapToLong(Holding::share).max().orElse(0);
+    }
+
+    /** Nothing is written until the store's version has the named value. */
+    void allow(boolean isKnown) {
+        allowed = isKnown;
+    }
+
+    void noteExposed(List<DiskId> exposed) {
+        exposed.forEach(disk -> disks.put(disk, new Holding(of(disk).share(), true, false)));
+        if (!exposed.isEmpty()) {
+            write();
+        }
+    }
+
+    void note(KeyShares.Arrangement arrangement, List<DiskId> placed) {
+        generation = arrangement.generation();
+        whyWhole = arrangement.whyWhole();
+        placed.forEach(disk -> disks.put(disk, new Holding(generation, of(disk).hadWholeKey(), false)));
+        write();
+    }
+
+    void noteErased(DiskId disk) {
+        disks.put(disk, new Holding(0, of(disk).hadWholeKey(), true));
+        write();
+    }
+
+    private Holding of(DiskId disk) {
+        return disks.getOrDefault(disk, NEW);
+    }
+
+    private void write() {
+        KeyCustody next = new KeyCustody(generation, whyWhole, disks);
+        if (allowed && !next.equals(stored)) {
+            try {
+                stored = value.update(_ -> next).value();
+            } catch (RefusedException | RequestException e) {
+                LOG.debug("cannot record which disks have the cluster key", e);
+            }
+        }
+    }
+}
