@@ -2,6 +2,7 @@ package io.coffer.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
@@ -9,13 +10,18 @@ import io.coffer.it.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** A single node goes from the previous release to this one and back. Each start finds all data of the earlier starts. */
 @OwnStore
@@ -55,15 +61,29 @@ class SingleNodeUpgradeIT {
                 names.add("plain");
                 List<String> before = answers(client, names);
                 assertThat(before).anyMatch(OneOfEach::isOfPlaintext);
+                byte[] longest = new byte[(int) ChunkDescriptor.MAX_WRITTEN_LENGTH];
+                new Random(1).nextBytes(longest);
+                client.s3().createBucket(create -> create.bucket("extent"));
+                client.s3().putObject(put -> put.bucket("extent").key("longest"), RequestBody.fromBytes(longest));
 
                 new TestData(client, store.facts()).send("POST", "upgrade/finish", Map.of());
 
-                Awaitility.await()
-                        .atMost(Duration.ofMinutes(2))
-                        .untilAsserted(() -> assertThat(answers(client, names)).noneMatch(OneOfEach::isOfPlaintext));
-                assertThat(answers(client, names).stream().map(OneOfEach::withoutSseS3))
+                // The job yields to clients, so it needs pauses between the requests.
+                ConditionFactory patiently =
+                        Awaitility.await().pollInterval(Duration.ofSeconds(10)).atMost(Duration.ofMinutes(3));
+                patiently.until(() -> client.s3()
+                                .headObject(head -> head.bucket("extent").key("longest"))
+                                .serverSideEncryption()
+                        == ServerSideEncryption.AES256);
+                List<String> after = patiently.until(
+                        () -> answers(client, names), all -> all.stream().noneMatch(OneOfEach::isOfPlaintext));
+                assertThat(after.stream().map(OneOfEach::withoutSseS3))
                         .containsExactlyElementsOf(
                                 before.stream().map(OneOfEach::withoutSseS3).toList());
+                byte[] read = client.s3()
+                        .getObjectAsBytes(get -> get.bucket("extent").key("longest"))
+                        .asByteArrayUnsafe();
+                assertThat(Arrays.mismatch(read, longest)).isEqualTo(-1);
             }
             store.stop();
             assertThat(store.output())
