@@ -87,6 +87,7 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
   };
   const { values: form, text } = useForm(initial);
   const [virtualHosts, setVirtualHosts] = useState(before?.virtualHosts ?? false);
+  const [unencrypted, setUnencrypted] = useState(before?.allowUnencrypted ?? false);
   const changed = (member: keyof typeof form) =>
     form[member].trim() === initial[member] ? undefined : form[member].trim();
   const name = form.name.trim();
@@ -101,6 +102,7 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
     accounts: changed("accounts"),
     ca: changed("ca"),
     virtualHosts: virtualHosts === (before?.virtualHosts ?? false) ? undefined : virtualHosts,
+    allowUnencrypted: unencrypted === (before?.allowUnencrypted ?? false) ? undefined : unencrypted,
     bytesPerSecond: bandwidth === undefined ? undefined : ["", "0"].includes(bandwidth) ? 0 : parseBandwidth(bandwidth),
   };
   const unreadable = Number.isNaN(body.bytesPerSecond);
@@ -113,6 +115,7 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
     body.region && ["--remote-region", body.region],
     body.ca && ["--remote-ca", "ca.pem"],
     body.virtualHosts !== undefined && (virtualHosts ? "--virtual-hosts" : "--no-virtual-hosts"),
+    body.allowUnencrypted !== undefined && (unencrypted ? "--allow-unencrypted" : "--no-allow-unencrypted"),
     body.accounts !== undefined && ["--for", body.accounts || "-"],
     bandwidth !== undefined && !unreadable && ["--bandwidth", body.bytesPerSecond && `${body.bytesPerSecond}B`],
   );
@@ -151,6 +154,11 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
         label={t.virtualHosts}
         checked={virtualHosts}
         onChange={(event) => setVirtualHosts(event.target.checked)}
+      />
+      <Checkbox
+        label={t.allowUnencrypted}
+        checked={unencrypted}
+        onChange={(event) => setUnencrypted(event.target.checked)}
       />
     </FormDialog>
   );

@@ -106,6 +106,7 @@ export const de: typeof en = {
   bandwidthHint: "Geben Sie eine Rate wie 50 MiB/s ein.",
   ca: "Vertrauenswürdige Zertifikate (PEM)",
   virtualHosts: "Buckets im Hostnamen statt im Pfad angeben",
+  allowUnencrypted: "Auch dann dorthin replizieren, wenn die Kopien dort nicht verschlüsselt werden",
   test: "Testen",
   answers: "Die Gegenstelle antwortet und kennt ihre Schlüssel.",
   removeText: "Änderungen, die zu dieser Gegenstelle repliziert werden sollen, warten weiter.",

@@ -102,6 +102,7 @@ export const en = {
   bandwidthHint: "Enter a rate such as 50 MiB/s.",
   ca: "Certificates to trust (PEM)",
   virtualHosts: "Name buckets in the host name, and not in the path",
+  allowUnencrypted: "Replicate to it even if it does not encrypt the copies",
   test: "Test",
   answers: "The remote answers and knows its keys.",
   removeText: "Changes that are to be replicated to this remote keep waiting.",

@@ -104,6 +104,7 @@ export const ko: typeof en = {
   bandwidthHint: "50 MiB/s와 같은 속도를 입력하세요.",
   ca: "신뢰할 인증서(PEM)",
   virtualHosts: "버킷을 경로 대신 호스트 이름에 지정",
+  allowUnencrypted: "복제본을 암호화하지 않는 저장소에도 복제",
   test: "테스트",
   answers: "원격 저장소가 응답하며 키가 유효합니다.",
   removeText: "이 원격 저장소로 복제될 변경 사항은 계속 대기합니다.",

@@ -27,8 +27,17 @@ public final class Minio implements AutoCloseable {
         this(directory, program, "");
     }
 
+    /** A MinIO with its KMS, which encrypts the objects that ask for it. */
+    public static Minio withKms(Path directory, String program) throws IOException {
+        return new Minio(directory, program, "", true);
+    }
+
     /** @param webhook the URL of its event target {@code arn:minio:sqs::HOOK:webhook}; empty for none */
     public Minio(Path directory, String program, String webhook) throws IOException {
+        this(directory, program, webhook, false);
+    }
+
+    private Minio(Path directory, String program, String webhook, boolean kms) throws IOException {
         Daemon.assumeOnPath(program.startsWith("/") ? "mc" : program);
         int port = Daemon.freePort();
         daemon = new Daemon(
@@ -38,6 +47,7 @@ public final class Minio implements AutoCloseable {
                 "MINIO_ROOT_USER=minioadmin",
                 "MINIO_ROOT_PASSWORD=the-secret",
                 "MINIO_UPDATE=off",
+                kms ? "MINIO_KMS_SECRET_KEY=test:" + "A".repeat(43) + "=" : "MINIO_KMS_AUTO_ENCRYPTION=off",
                 "MINIO_BROWSER=off",
                 "MINIO_CALLHOME_ENABLE=off",
                 "MINIO_NOTIFY_WEBHOOK_ENABLE_HOOK=" + (webhook.isEmpty() ? "off" : "on"),

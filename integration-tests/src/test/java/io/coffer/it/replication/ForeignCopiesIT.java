@@ -7,6 +7,7 @@ import static io.coffer.it.replication.ReplicationSetup.configure;
 import static io.coffer.it.replication.ReplicationSetup.findings;
 import static io.coffer.it.replication.ReplicationSetup.lockable;
 import static io.coffer.it.replication.ReplicationSetup.markers;
+import static io.coffer.it.replication.ReplicationSetup.ok;
 import static io.coffer.it.replication.ReplicationSetup.put;
 import static io.coffer.it.replication.ReplicationSetup.remote;
 import static io.coffer.it.replication.ReplicationSetup.replicate;
@@ -189,6 +190,30 @@ class ForeignCopiesIT {
         assertThat(findings(store, source))
                 .startsWith("different first it is not encrypted", "different named it is not encrypted")
                 .hasSize(3);
+    }
+
+    @Test
+    @Tag(Suite.CI)
+    void aStoreThatDoesNotEncryptGetsCopiesOnlyWhileTheOperatorAllowsIt() {
+        String copy = versioned(store);
+        String set = "remote set " + remote.replace("/", "");
+        other.ignored = ENCRYPTION;
+        assertRefusedEitherWay(copy, "enable server-side encryption there, or allow unencrypted copies");
+
+        command(store, 0, set + " --allow-unencrypted");
+        command(store, 0, set + " --bandwidth 1GiB");
+        ok(configure(store, source, rule(remote + copy, "<Filter/>" + markers("Enabled"))));
+        assertThat(command(store, 0, "replication status " + source)).contains("copies are unencrypted");
+        put(store, source, "allowed", "1");
+        awaitState(store, source, "current");
+        assertThat(findings(store, source)).isEmpty();
+
+        command(store, 0, set + " --no-allow-unencrypted");
+        replicate(store, source, remote + copy);
+        put(store, source, "withheld", "1");
+        awaitState(store, source, "failing");
+        assertThat(command(store, 0, "replication status " + source)).contains(set + " --allow-unencrypted");
+        assertThat(texts(store, copy)).containsExactly("allowed 1");
     }
 
     @Test

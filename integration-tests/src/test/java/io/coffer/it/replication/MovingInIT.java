@@ -247,7 +247,7 @@ class MovingInIT {
 
     @Test
     void aMinioGetsAHeldVersionOnceAndItCountsAsFailedUntilItsRelease() throws Exception {
-        try (Minio minio = new Minio(directory)) {
+        try (Minio minio = Minio.withKms(directory, "minio")) {
             Store other = minio.store();
             lockable(other, BUCKET);
             lockable(store, BUCKET);
@@ -321,7 +321,7 @@ class MovingInIT {
 
     @Test
     void aWipedBucketAdoptsItsReplicaFromAMinio() throws Exception {
-        try (Minio minio = new Minio(directory)) {
+        try (Minio minio = Minio.withKms(directory, "minio")) {
             Store other = minio.store();
             String remote = remote(store, other);
             String replica = versioned(other);

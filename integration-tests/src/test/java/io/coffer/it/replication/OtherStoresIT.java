@@ -87,7 +87,7 @@ class OtherStoresIT {
                 "Port %d\nListen 127.0.0.1\nMaxClients 200\nLogLevel Connect\nBasicAuth coffer proxy-secret\n"
                         .formatted(port));
         proxy = new Daemon(directory.resolve("proxy.log"), port, "tinyproxy", "-d", "-c", configuration.toString());
-        minio = new Minio(folder());
+        minio = Minio.withKms(folder(), "minio");
         process = StoreProcess.start(
                 List.of(directory.resolve("coffer")),
                 Map.of(
@@ -160,12 +160,19 @@ class OtherStoresIT {
         return direct(minio.store(), cloud.start());
     }
 
+    private static String allowingUnencrypted(String remote) {
+        command(store, 0, "remote set " + remote + " --allow-unencrypted");
+        return remote;
+    }
+
     @Test
     void aMinioBehindTheProxy() throws Exception {
         Store root = minio.store();
         String replica = lockable(root);
         Store key = minioKey(root, policy(REPLICA, replica));
         assertThat(replicates(remote(store, key), root, replica, true)).doesNotContain("Warning");
+        assertThat(root.request("HEAD", "/" + replica + "/named").send().header("x-amz-server-side-encryption"))
+                .isEqualTo("AES256");
         String version = put(root, replica, "kept", "1");
         assertThat(key.request("DELETE", "/" + replica + "/kept?versionId=" + version)
                         .send()
@@ -186,15 +193,8 @@ class OtherStoresIT {
                 .doesNotContain("http://localhost");
     }
 
-    private static void putEncrypted(String bucket) {
-        store.s3()
-                .putObject(
-                        put -> put.bucket(bucket).key("secret").serverSideEncryption("AES256"),
-                        RequestBody.fromString("1"));
-    }
-
     @Test
-    void aMinioIsRefusedWithoutVersioningAndGetsNoEncryptedObjectWithoutItsKms() throws Exception {
+    void aMinioIsRefusedWithoutVersioning() throws Exception {
         Store root = minio.store();
         String source = versioned(store);
         String start = "replication start " + source + " " + direct(root) + "/";
@@ -204,14 +204,20 @@ class OtherStoresIT {
             Minio.mc(folder(), Map.of("m", root), "version enable m/" + partly + " " + exclusion);
             assertThat(command(store, 1, start + partly)).contains("excludes prefixes or folders");
         }
+    }
 
-        String copy = versioned(root);
-        command(store, 0, start + copy);
-        putEncrypted(source);
-        awaitState(store, source, "failing");
-        assertThat(versions(root, copy)).isEmpty();
-        assertThat(command(store, 1, start + versioned(root))).contains("does not encrypt");
-        command(store, 0, "replication stop " + source);
+    @Test
+    void aMinioWithoutItsKmsNeedsTheAllowanceOfUnencryptedCopies() throws Exception {
+        try (Minio plain = new Minio(folder())) {
+            Store root = plain.store();
+            String copy = lockable(root);
+            String remote = direct(root);
+            assertThat(command(store, 1, "replication start " + versioned(store) + " " + remote + "/" + copy))
+                    .contains("does not encrypt", "remote set " + remote + " --allow-unencrypted");
+
+            assertThat(replicates(allowingUnencrypted(remote), root, copy, true))
+                    .contains("copies are unencrypted");
+        }
     }
 
     @Test
@@ -220,7 +226,7 @@ class OtherStoresIT {
                 System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
                 "coffer/counterparts-old-minio/bin/minio");
         assumeTrue(Files.isExecutable(program), "the old MinIO is not installed");
-        try (Minio old = new Minio(folder(), program.toString())) {
+        try (Minio old = Minio.withKms(folder(), program.toString())) {
             Store root = old.store();
             String replica = lockable(root);
             assertThat(replicates(direct(minioKey(root, policy(REPLICA, replica))), root, replica, true))
@@ -237,9 +243,9 @@ class OtherStoresIT {
             String flags = keyOf("Garage").getFirst().replace("garage bucket allow ", "");
             String replica = garage.newBucket();
             String tier = garage.newBucket();
-            String remote = direct(garage.key(replica, flags));
+            String remote = allowingUnencrypted(direct(garage.key(replica, flags)));
             assertThat(replicates(remote, root, replica, false, false, "attachment"))
-                    .contains("no tags", "no versioning");
+                    .contains("no tags", "no versioning", "copies are unencrypted");
             assertThat(command(store, 0, "replication start " + lockable(store) + " " + remote + "/" + replica))
                     .contains("no Object Lock");
             String source = versioned(store);
@@ -263,7 +269,7 @@ class OtherStoresIT {
             Store root = garage.store();
             String copy = garage.newBucket();
             String source = lockable(store);
-            replicate(store, source, direct(root) + "/" + copy);
+            replicate(store, source, allowingUnencrypted(direct(root)) + "/" + copy);
             put(store, source, "deleted", "good");
             put(store, source, "overwritten", "good");
             awaitState(store, source, "current");
@@ -274,10 +280,7 @@ class OtherStoresIT {
                     .putObject(
                             put -> put.bucket(source).key("held").objectLockLegalHoldStatus("ON"),
                             RequestBody.fromString("1"));
-            putEncrypted(source);
             awaitState(store, source, "failing");
-            assertThat(root.request("HEAD", "/" + copy + "/secret").send().status())
-                    .isEqualTo(404);
 
             assertThat(List.of(text(root, copy, "deleted"), text(root, copy, "overwritten")))
                     .containsOnly("good");
@@ -285,8 +288,7 @@ class OtherStoresIT {
                     .containsExactly(
                             "different deleted it is missing",
                             "different held its lock is weaker",
-                            "different overwritten it is missing",
-                            "different secret it is missing");
+                            "different overwritten it is missing");
             command(store, 0, "replication stop " + source);
         }
     }
@@ -300,8 +302,9 @@ class OtherStoresIT {
             Store root = seaweed.store();
             lockable(root, "replica");
             root.s3().createBucket(create -> create.bucket("tier"));
-            String remote = remote(store, seaweed.limited());
-            assertThat(replicates(remote, root, "replica", true)).doesNotContain("Warning");
+            String remote = allowingUnencrypted(remote(store, seaweed.limited()));
+            assertThat(replicates(remote, root, "replica", true))
+                    .doesNotContain("lacks", "The store has", "The bucket there");
             tiers(remote, root, "tier");
         }
     }

@@ -22,6 +22,7 @@ public final class ReplicationDestination {
     private final List<ReplicationRule> rules;
     private final String author;
     private final TrialReport trial;
+    private final boolean requiresEncryption;
 
     public enum Kind {
         /** It keeps the ids and dates of versions. */
@@ -43,7 +44,7 @@ public final class ReplicationDestination {
     /** @param role the text of the configuration's Role, which has no effect */
     public ReplicationDestination(
             RemoteBucket bucket, Kind kind, Generation generation, String role, List<ReplicationRule> rules) {
-        this(bucket, kind, generation, role, rules, "", TrialReport.NONE);
+        this(bucket, kind, generation, role, rules, "", TrialReport.NONE, false);
     }
 
     private ReplicationDestination(
@@ -53,7 +54,8 @@ public final class ReplicationDestination {
             String role,
             List<ReplicationRule> rules,
             String author,
-            TrialReport trial) {
+            TrialReport trial,
+            boolean requiresEncryption) {
         this.bucket = bucket;
         this.id = bucket.id();
         this.kind = kind;
@@ -62,6 +64,7 @@ public final class ReplicationDestination {
         this.rules = List.copyOf(rules);
         this.author = author;
         this.trial = trial;
+        this.requiresEncryption = requiresEncryption;
     }
 
     public RemoteBucket bucket() {
@@ -90,7 +93,7 @@ public final class ReplicationDestination {
     }
 
     public ReplicationDestination withAuthor(String other) {
-        return new ReplicationDestination(bucket, kind, generation, role, rules, other, trial);
+        return new ReplicationDestination(bucket, kind, generation, role, rules, other, trial, requiresEncryption);
     }
 
     public TrialReport trial() {
@@ -98,13 +101,22 @@ public final class ReplicationDestination {
     }
 
     public ReplicationDestination with(TrialReport other) {
-        return new ReplicationDestination(bucket, kind, generation, role, rules, author, other);
+        return new ReplicationDestination(bucket, kind, generation, role, rules, author, other, requiresEncryption);
+    }
+
+    /** Whether it must also encrypt the objects that only the store's default encrypts. That holds for those that are set up from cluster version 9 on. */
+    public boolean requiresEncryption() {
+        return requiresEncryption;
+    }
+
+    public ReplicationDestination requiringEncryption(boolean required) {
+        return new ReplicationDestination(bucket, kind, generation, role, rules, author, trial, required);
     }
 
     /** The same destination with all its receipts outdated. */
     public ReplicationDestination inNextGeneration(long nowMillis, boolean resynchronised) {
         Generation next = new Generation(Math.max(nowMillis, generation.millis() + 1), resynchronised);
-        return new ReplicationDestination(bucket, kind, next, role, rules, author, trial);
+        return new ReplicationDestination(bucket, kind, next, role, rules, author, trial, requiresEncryption);
     }
 
     public String consumer() {
@@ -240,6 +252,7 @@ public final class ReplicationDestination {
                 .setResynchronised(generation.resynchronised())
                 .setRole(role)
                 .setAuthor(author)
+                .setRequiresEncryption(requiresEncryption)
                 .addAllRules(Messages.map(rules, ReplicationRule::toMessage))
                 .build()
                 .toByteString()
@@ -256,6 +269,17 @@ public final class ReplicationDestination {
                 m.getRole(),
                 Messages.map(m.getRulesList(), ReplicationRule::fromMessage),
                 m.getAuthor(),
-                TrialReport.fromMessage(m.getTrial()));
+                TrialReport.fromMessage(m.getTrial()),
+                m.getRequiresEncryption());
+    }
+
+    /** A number that changes when the bucket needs another scan. The finding of unencrypted copies needs none. */
+    public static int hashOfRules(ByteBuffer definition) {
+        ReplicationDestination stored = decode(definition);
+        return stored.trial.hasUnencryptedCopies()
+                ? stored.with(stored.trial.withUnencryptedCopies(false))
+                        .encode()
+                        .hashCode()
+                : definition.hashCode();
     }
 }

@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.replica;
 
 import io.coffer.proto.metadata.ReplicaMessages;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
 public record TrialReport(List<String> missing, List<String> unchecked, boolean tagless) {
     public static final TrialReport NONE = new TrialReport(List.of(), List.of(), false);
 
+    /** The finding for a destination that gets encrypted versions unencrypted. Its text is stored and compared. */
+    public static final String UNENCRYPTED = "The store does not encrypt, so its copies are unencrypted.";
+
     public TrialReport {
         missing = List.copyOf(missing);
         unchecked = List.copyOf(unchecked);
@@ -21,6 +25,19 @@ public record TrialReport(List<String> missing, List<String> unchecked, boolean 
 
     public TrialReport withoutTags() {
         return new TrialReport(missing, unchecked, true);
+    }
+
+    public boolean hasUnencryptedCopies() {
+        return missing.contains(UNENCRYPTED);
+    }
+
+    public TrialReport withUnencryptedCopies(boolean unencrypted) {
+        List<String> findings = new ArrayList<>(missing);
+        findings.remove(UNENCRYPTED);
+        if (unencrypted) {
+            findings.add(UNENCRYPTED);
+        }
+        return new TrialReport(findings, unchecked, tagless);
     }
 
     public List<String> warnings() {

@@ -237,8 +237,8 @@ final class ChangedBehaviour {
                 "replication no longer replaces or deletes copies, so overwrites and deletions fail at %s. Enable versioning there");
         addNamed(
                 foreign,
-                "encrypted and locked versions fail at a store that would keep them unprotected."
-                        + " If their sources have such versions, check that %s can encrypt and lock them");
+                "locked versions, and those under a KMS key, a bucket's encryption or your own encryption key, fail at a store that would keep them unprotected."
+                        + " If their sources have such versions, check that %s can encrypt and lock them, or use 'coffer admin remote set --allow-unencrypted' after the upgrade");
     }
 
     private void ofResidency() throws AdminFailure {

@@ -65,6 +65,12 @@ public final class RemoteCommand extends Noun {
                 description = "The most bytes a second for replication and adoption, such as 50MiB, or 0 for no limit.")
         private String bandwidth = "";
 
+        @Option(
+                names = "--allow-unencrypted",
+                negatable = true,
+                description = "Replicate to it even if it does not encrypt the copies.")
+        private @Nullable Boolean allowUnencrypted;
+
         /** The members of a request that sets a remote. The secret key is asked for if there is an access key. */
         Map<String, Object> members(String endpoint, Noun command) throws AdminFailure {
             Map<String, Object> members = given(
@@ -80,6 +86,9 @@ public final class RemoteCommand extends Noun {
                     accounts);
             if (virtualHosts != null) {
                 members.put("virtualHosts", virtualHosts);
+            }
+            if (allowUnencrypted != null) {
+                members.put("allowUnencrypted", allowUnencrypted);
             }
             try {
                 if (!bandwidth.isEmpty()) {
@@ -119,7 +128,9 @@ public final class RemoteCommand extends Noun {
 
     @Command(name = "list", description = "List the remotes.")
     int list() throws AdminFailure {
-        return list("remotes", List.of("name", "endpoint", "region", "accessKey", "accounts", "bytesPerSecond"));
+        return list(
+                "remotes",
+                List.of("name", "endpoint", "region", "accessKey", "accounts", "bytesPerSecond", "allowUnencrypted"));
     }
 
     @Command(name = "buckets", description = "List the buckets of remotes that belong to accounts.")

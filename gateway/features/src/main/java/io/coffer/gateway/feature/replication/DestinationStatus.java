@@ -36,7 +36,9 @@ public record DestinationStatus(
             ByteBuffer definition,
             ChangeLogsReply.@Nullable Consumer consumer,
             ReplicationProgress progress) {
-        boolean begun = consumer != null && progress.rules() == definition.hashCode() && consumer.lost() == 0;
+        boolean begun = consumer != null
+                && progress.rules() == ReplicationDestination.hashOfRules(definition)
+                && consumer.lost() == 0;
         long due = destination.rules().stream()
                 .mapToLong(ReplicationRule::sinceMillis)
                 .reduce(destination.generation().millis(), Math::max);

@@ -119,13 +119,14 @@ final class ReplicationTurn {
         started = cursor.position();
         stored = ReplicationProgress.decode(turn.progress());
         progress = stored.within(partition);
-        if (stored.rules() != definition.hashCode()) {
+        if (stored.rules() != ReplicationDestination.hashOfRules(definition)) {
             beginScan(now());
         }
     }
 
     private void beginScan(long dueMillis) {
-        progress = progress.scanning(definition.hashCode(), dueMillis).within(partition);
+        progress = progress.scanning(ReplicationDestination.hashOfRules(definition), dueMillis)
+                .within(partition);
     }
 
     static void take(Parts parts, Turn turn) throws RefusedException, RequestException, InterruptedException {

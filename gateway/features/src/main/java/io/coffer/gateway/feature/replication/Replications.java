@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -266,11 +267,16 @@ public final class Replications implements Measured {
                                 .orElse(now)))
                 .toList();
         if (before != null) {
-            return new ReplicationDestination(to, before.kind(), before.generation(), role, dated).with(before.trial());
+            return new ReplicationDestination(to, before.kind(), before.generation(), role, dated)
+                    .with(before.trial())
+                    .requiringEncryption(before.requiresEncryption());
         }
         ReplicationDestination.Generation generation = new ReplicationDestination.Generation(now, false);
-        ReplicationDestination coffer =
-                new ReplicationDestination(to, ReplicationDestination.Kind.COFFER, generation, role, dated);
+        // The sites of a pair are upgraded one after the other, and both create buckets meanwhile.
+        boolean encrypted = !to.isLocal() && !to.isPaired() && site.metadata().hasReached(KnownVersions.RELEASE_0_6);
+        ReplicationDestination coffer = new ReplicationDestination(
+                        to, ReplicationDestination.Kind.COFFER, generation, role, dated)
+                .requiringEncryption(encrypted);
         try {
             try {
                 Link.to(site, bucket, coffer).check();
@@ -280,8 +286,9 @@ public final class Replications implements Measured {
                     throw e;
                 }
             }
-            ReplicationDestination foreign =
-                    new ReplicationDestination(to, ReplicationDestination.Kind.FOREIGN, generation, role, dated);
+            ReplicationDestination foreign = new ReplicationDestination(
+                            to, ReplicationDestination.Kind.FOREIGN, generation, role, dated)
+                    .requiringEncryption(encrypted);
             Link link = Link.to(site, bucket, foreign);
             try {
                 link.check();

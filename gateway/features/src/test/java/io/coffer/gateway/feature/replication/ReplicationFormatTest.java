@@ -71,6 +71,20 @@ class ReplicationFormatTest {
     }
 
     @Test
+    void theNeedForEncryptionAndTheFindingOfItsLack() {
+        ByteBuffer golden = ByteBuffer.wrap(HexFormat.of().parseHex("0a0172" + "120162" + "6001"));
+        ReplicationDestination destination = ReplicationDestination.decode(golden);
+
+        assertThat(destination.requiresEncryption()).isTrue();
+        assertThat(destination.encode()).isEqualTo(golden);
+        assertThat(destination.requiringEncryption(false).encode()).isEqualTo(golden.slice(0, 6));
+        TrialReport report = TrialReport.NONE.withUnencryptedCopies(true);
+        assertThat(report.missing()).containsExactly("The store does not encrypt, so its copies are unencrypted.");
+        assertThat(ReplicationDestination.hashOfRules(destination.with(report).encode()))
+                .isEqualTo(golden.hashCode());
+    }
+
+    @Test
     void theNotesOfAWriteBack() {
         assertThat(SourceEntry.writtenVersion("k", 7).name()).isEqualTo("written version 7");
         assertThat(SourceEntry.writtenSize("k", 8).name()).isEqualTo("written size 8");

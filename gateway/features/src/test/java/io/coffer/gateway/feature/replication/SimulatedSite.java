@@ -111,6 +111,11 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     SimulatedSite(String name, ManualTime time, Duration clockError, long seed) throws RequestException {
+        this(name, time, clockError, seed, RootKeys.NONE);
+    }
+
+    SimulatedSite(String name, ManualTime time, Duration clockError, long seed, RootKeys roots)
+            throws RequestException {
         this.name = name;
         clock = () -> Instant.ofEpochMilli(time.millis()).plus(clockError);
         groups = new MemoryMetadata(clock::millis).upgraded();
@@ -155,7 +160,7 @@ final class SimulatedSite implements AutoCloseable {
                         () -> random),
                 new Subscriptions(buckets, new BucketDocuments(metadata, cache)),
                 new ObjectEncryption(
-                        new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom()),
+                        new KeyStore(metadata, roots, "us-east-1", clock, new SecureRandom()),
                         CustomerKeyRule.ALWAYS,
                         new SecureRandom()),
                 null,
@@ -310,7 +315,7 @@ final class SimulatedSite implements AutoCloseable {
                                 key,
                                 OWNER,
                                 attributes,
-                                site.encryption().none(),
+                                site.encryption().ofOwnWrite(bucket()),
                                 WriteCondition.NONE,
                                 Switches.DEFAULT),
                         new IncomingBody(
@@ -368,7 +373,9 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     String read(ObjectVersion version) throws IOException, RequestException {
-        try (InputStream bytes = site.objects().versions().open(bucket(), version, 0, version.size(), null)) {
+        try (InputStream bytes = site.objects()
+                .versions()
+                .open(bucket(), version, 0, version.size(), site.encryption().ofOwnRead(bucket(), version))) {
             return new String(bytes.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

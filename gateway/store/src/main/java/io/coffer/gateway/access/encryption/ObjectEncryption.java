@@ -61,7 +61,7 @@ public final class ObjectEncryption {
                 set == null ? BucketEncryption.Blocked.NOTHING_SAID : set.blocked()));
     }
 
-    /** Whether the client, the bucket's owner or the operator has asked for an object's encryption, so that its copies need one too. */
+    /** Whether more than the store's default has asked for an encryption: a named key, the bucket's setting, or the operator's encryption key. */
     public boolean isChosen(Bucket bucket, Encryption.Method method) {
         BucketEncryption set = bucket.settings().encryption();
         return method != Encryption.Method.STORE_KEY || (set != null && set.method() != null) || keys.hasGivenKey();

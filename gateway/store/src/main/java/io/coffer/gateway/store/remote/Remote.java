@@ -2,6 +2,9 @@ package io.coffer.gateway.store.remote;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.coffer.common.id.AccountId;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.outbound.WebClient;
@@ -20,6 +23,7 @@ import java.util.regex.Pattern;
  * @param accounts the ids of the accounts that may replicate their buckets to it, or {@link #EVERYONE}
  * @param bytesPerSecond the limit of all replication to it and of all adoptions from it; 0 for none
  * @param sealed the secret key, sealed with the cluster key, in Base64
+ * @param allowUnencrypted whether it gets the replicas of encrypted objects although it does not encrypt them
  */
 public record Remote(
         String name,
@@ -30,12 +34,29 @@ public record Remote(
         List<String> accounts,
         long bytesPerSecond,
         String accessKey,
-        String sealed) {
+        String sealed,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean allowUnencrypted) {
     public static final String EVERYONE = "*";
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     public Remote {
         accounts = List.copyOf(accounts);
+    }
+
+    /** A remote that must encrypt its replicas. */
+    public Remote(
+            String name,
+            String endpoint,
+            String region,
+            boolean virtualHosts,
+            String ca,
+            List<String> accounts,
+            long bytesPerSecond,
+            String accessKey,
+            String sealed) {
+        this(name, endpoint, region, virtualHosts, ca, accounts, bytesPerSecond, accessKey, sealed, false);
     }
 
     public boolean isOpenTo(AccountId account) {
@@ -51,7 +72,7 @@ public record Remote(
         return endpoint.toLowerCase(Locale.ROOT).replaceAll("^https?://|\\.?(:80|:443)?$|\\.(?=:)", "");
     }
 
-    /** Whether the two differ at most in their accounts and their bandwidth. */
+    /** Whether the two differ at most in their accounts, their bandwidth and the need for encryption. */
     public boolean connectsLike(Remote other) {
         return equals(new Remote(
                 name,
@@ -62,11 +83,22 @@ public record Remote(
                 accounts,
                 bytesPerSecond,
                 other.accessKey,
-                other.sealed));
+                other.sealed,
+                allowUnencrypted));
     }
 
     Remote withSealed(String secret) {
-        return new Remote(name, endpoint, region, virtualHosts, ca, accounts, bytesPerSecond, accessKey, secret);
+        return new Remote(
+                name,
+                endpoint,
+                region,
+                virtualHosts,
+                ca,
+                accounts,
+                bytesPerSecond,
+                accessKey,
+                secret,
+                allowUnencrypted);
     }
 
     /** @throws IllegalArgumentException with the cause */

@@ -26,6 +26,16 @@ final class RemotesFormatTest {
     }
 
     @Test
+    void theAllowanceOfUnencryptedCopiesIsAFurtherMember() {
+        String stored = STORED.replace("}", ",\"allowUnencrypted\":true}");
+        List<Remote> remotes = Remotes.decode(StandardCharsets.UTF_8.encode(stored));
+
+        assertThat(remotes.getFirst().allowUnencrypted()).isTrue();
+        assertThat(StandardCharsets.UTF_8.decode(Remotes.encode(remotes)).toString())
+                .isEqualTo(stored);
+    }
+
+    @Test
     void remotesKeepTheirStoredForm() {
         assertThat(StandardCharsets.UTF_8.decode(Remotes.encode(REMOTES)).toString())
                 .isEqualTo(STORED);

@@ -5,6 +5,7 @@ import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
@@ -20,6 +21,7 @@ import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.adopt.Adoption;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
@@ -61,7 +63,10 @@ public final class RemoteRoutes {
             List<String> accounts,
 
             @Meaning("The limit of replication and adoption; 0 for none.")
-            long bytesPerSecond) {}
+            long bytesPerSecond,
+
+            @Meaning("Whether it gets replicas although it does not encrypt them.")
+            boolean allowUnencrypted) {}
 
     private RemoteRoutes(AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions, Tiers tiers) {
         this.parts = parts;
@@ -97,7 +102,10 @@ public final class RemoteRoutes {
                                         "The accounts that may replicate to it, separated by commas, or * for all. Default: the caller's."),
                                 Field.amount(
                                         "bytesPerSecond",
-                                        "The limit of replication and adoption, at least 65536; 0, the default, for none."))
+                                        "The limit of replication and adoption, at least 65536; 0, the default, for none."),
+                                Field.flag(
+                                        "allowUnencrypted",
+                                        "Whether it gets replicas although it does not encrypt them. Default: false."))
                         .does(operations::put),
                 route(
                                 "DeleteRemote",
@@ -124,7 +132,8 @@ public final class RemoteRoutes {
                     remote.accessKey(),
                     remote.virtualHosts(),
                     reach.namesOrAll(request, remote.accounts()),
-                    remote.bytesPerSecond()));
+                    remote.bytesPerSecond(),
+                    remote.allowUnencrypted()));
         }
         return Page.all(listed);
     }
@@ -132,7 +141,7 @@ public final class RemoteRoutes {
     private void put(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String name = request.path("remote");
         if (name.equals(RemoteBucket.PAIR)
-                && Stream.of("endpoint", "accessKey", "secretKey", "virtualHosts", "accounts")
+                && Stream.of("endpoint", "accessKey", "secretKey", "virtualHosts", "accounts", "allowUnencrypted")
                         .anyMatch(request::has)) {
             throw ofPair();
         }
@@ -151,7 +160,11 @@ public final class RemoteRoutes {
                         : before.accounts(),
                 request.amount("bytesPerSecond", before.bytesPerSecond()),
                 text(request, "accessKey", before.accessKey()),
-                before.sealed());
+                before.sealed(),
+                request.has("allowUnencrypted") ? request.flag("allowUnencrypted") : before.allowUnencrypted());
+        if (given.allowUnencrypted() && !parts.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
+            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
+        }
         if (given.bytesPerSecond() > 0 && given.bytesPerSecond() < MIN_BYTES_PER_SECOND) {
             throw AdminException.invalid(
                     "the bandwidth must be at least " + MIN_BYTES_PER_SECOND + " bytes a second, or 0 for no limit");

@@ -47,7 +47,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends versions to a Coffer, which keeps their ids, dates, parts and encryption. They may arrive in any order. */
-public record CofferLink(OwnSite site, Bucket bucket, ReplicationDestination destination, Peer peer) implements Link {
+public final class CofferLink implements Link {
+    private final OwnSite site;
+    private final Bucket bucket;
+    private final ReplicationDestination destination;
+    private final Peer peer;
+    private final UnencryptedCopies unencrypted;
+
+    /** Whether this link has found that the destination does not encrypt. The next link asks again, because an upgrade there changes it. */
+    private volatile boolean lacksEncryption;
+
+    public CofferLink(OwnSite site, Bucket bucket, ReplicationDestination destination, Peer peer) {
+        this.site = site;
+        this.bucket = bucket;
+        this.destination = destination;
+        this.peer = peer;
+        this.unencrypted = new UnencryptedCopies(site, bucket, destination);
+    }
+
     @Override
     public Facts check() throws IOException, RequestException {
         ReplicaBucket there = describe(peer, ReplicaQuestion.getDefaultInstance());
@@ -103,6 +120,39 @@ public record CofferLink(OwnSite site, Bucket bucket, ReplicationDestination des
     public List<ReplicaCommand.VersionReceipt> send(ObjectVersion version, Pace pace)
             throws IOException, RequestException {
         ReplicaRequest head = head(version);
+        if (version.attributes().encryption() == null || isSealed(version)) {
+            return transfer(version, head, pace);
+        }
+        if (!lacksEncryption || !unencrypted.areAllowed(version)) {
+            try {
+                List<ReplicaCommand.VersionReceipt> receipts = transfer(version, head, pace);
+                if (unencrypted.areNoted()
+                        && CofferEncryption.of(peer, bucket, version.key()) == CofferEncryption.OFFERED) {
+                    unencrypted.note(false);
+                }
+                return receipts;
+            } catch (RemoteException e) {
+                // The destination may hang up before it has the body.
+                boolean mayBeForEncryption = (e.isUnsupported() || e.status() == 0)
+                        && !Thread.currentThread().isInterrupted();
+                if (!mayBeForEncryption
+                        || CofferEncryption.of(peer, bucket, version.key()) != CofferEncryption.LACKING) {
+                    throw e;
+                }
+            }
+            lacksEncryption = true;
+            if (!unencrypted.areAllowed(version)) {
+                throw unencrypted.refusal();
+            }
+        }
+        unencrypted.note(true);
+        ReplicaRequest.Builder plain = head.toBuilder();
+        plain.getVersionBuilder().getAttributesBuilder().clearEncryption();
+        return transfer(version, plain.build(), pace);
+    }
+
+    private List<ReplicaCommand.VersionReceipt> transfer(ObjectVersion version, ReplicaRequest head, Pace pace)
+            throws IOException, RequestException {
         Restoration restoration = version.provenance().restoration();
         if (version.latest() && restoration != null && restoration.wasHidden()) {
             uncover(version, head, restoration, pace);
@@ -317,7 +367,7 @@ public record CofferLink(OwnSite site, Bucket bucket, ReplicationDestination des
         return comparison.judge(here, difference(here, there), (offset, length) -> peer.open(there, offset, length));
     }
 
-    private String difference(ObjectVersion here, ObjectVersion there) {
+    private String difference(ObjectVersion here, ObjectVersion there) throws RequestException {
         ObjectAttributes ours = here.attributes();
         ObjectAttributes theirs = there.attributes();
         if (here.deleteMarker() != there.deleteMarker()
@@ -349,14 +399,15 @@ public record CofferLink(OwnSite site, Bucket bucket, ReplicationDestination des
     }
 
     /** The replica of a version without a key of its own gets its bucket's default, so a replica here does not bind its own original. */
-    private static boolean isEncryptionKept(ObjectVersion here, ObjectVersion there) {
+    private boolean isEncryptionKept(ObjectVersion here, ObjectVersion there) throws RequestException {
         boolean cameFromThere =
                 here.provenance().isReplica() && !there.provenance().isReplica();
         Encryption original = (cameFromThere ? there : here).attributes().encryption();
         Encryption copy = (cameFromThere ? here : there).attributes().encryption();
         return original == null
-                || (copy != null
-                        && (copy.method() == original.method() || original.method() == Encryption.Method.STORE_KEY));
+                || (copy == null
+                        ? unencrypted.areAllowed(original.method())
+                        : copy.method() == original.method() || original.method() == Encryption.Method.STORE_KEY);
     }
 
     private static Map<String, String> withoutClass(ObjectAttributes attributes) {

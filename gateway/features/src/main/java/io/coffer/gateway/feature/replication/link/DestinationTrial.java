@@ -8,6 +8,7 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
+import io.coffer.common.metadata.replica.TrialReport;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.transfer.Pace;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -23,7 +24,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tries the bucket of a remote for the rules that lead there. It is refused if its versioning could be enabled and is not, if it would not encrypt the copies of encrypted objects, or if the first of the versions that they cover cannot arrive. Blocks. */
+/** Tries the bucket of a remote for the rules that lead there. It is refused if its versioning could be enabled and is not, if it would not encrypt copies that must be encrypted, or if the first of the versions that they cover cannot arrive. Blocks. */
 public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestination destination) {
     public static final String NO_VERSIONING =
             "The bucket there has no versioning, so it takes one version of each key. Overwrites and deletions fail, because they would destroy that copy.";
@@ -56,8 +57,8 @@ public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestinati
                     rules.isEmpty() ? "" : rules.getFirst().replicas().storageClass();
             boolean versioned = isVersioned(trial);
             tryStore(trial, sample, new WriteTrial.Needs(versioned, markers && versioned, locks, storageClass));
-            tryEncryption(trial, sample);
         }
+        tryEncryption(trial, sample);
         return trial;
     }
 
@@ -94,22 +95,37 @@ public record DestinationTrial(OwnSite site, Bucket bucket, ReplicationDestinati
         }
     }
 
-    /** A denial is among the other findings, and any other failure is left to the first transfer. */
     private void tryEncryption(Trial trial, @Nullable ObjectVersion sample) throws RequestException {
         Encryption ofSample = sample == null ? null : sample.attributes().encryption();
-        boolean isNeeded = Stream.concat(
+        List<Encryption.Method> methods = Stream.concat(
                         site.encryption().of(bucket).map(BucketEncryption::method).stream(),
                         Stream.ofNullable(ofSample).map(Encryption::method))
-                .anyMatch(method -> method != Encryption.Method.CUSTOMER_KEY
-                        && site.encryption().isChosen(bucket, method));
-        ForeignEncryption there = new ForeignEncryption(new ForeignBucket(trial.client(), trial.bucket()));
-        if (isNeeded
-                && trial.ask(_ -> there.headers(trial.absentKey(), Map.of()).isEmpty())
-                        .orElse(false)) {
-            trial.lacks("The objects are encrypted, and the store does not encrypt them; " + ForeignEncryption.REMEDY
-                    + ".");
-            trial.refuse();
+                .filter(method -> method != Encryption.Method.CUSTOMER_KEY)
+                .toList();
+        if (methods.isEmpty() || mayEncrypt(trial)) {
+            return;
         }
+        UnencryptedCopies unencrypted = new UnencryptedCopies(site, bucket, destination);
+        for (Encryption.Method method : methods) {
+            if (!unencrypted.areAllowed(method)) {
+                trial.lacks("The objects are encrypted, and the store does not encrypt them; " + unencrypted.remedies()
+                        + ".");
+                trial.refuse();
+                return;
+            }
+        }
+        trial.lacks(TrialReport.UNENCRYPTED);
+    }
+
+    /** A denial is among the other findings, and any other failure is left to the first transfer. */
+    private boolean mayEncrypt(Trial trial) throws RequestException {
+        if (destination.kind() == ReplicationDestination.Kind.COFFER) {
+            return CofferEncryption.of(Peer.remote(trial.client(), trial.bucket()), bucket, trial.absentKey())
+                    != CofferEncryption.LACKING;
+        }
+        ForeignEncryption there = new ForeignEncryption(new ForeignBucket(trial.client(), trial.bucket()));
+        return trial.ask(_ -> there.headers(trial.absentKey(), Map.of()).isPresent())
+                .orElse(true);
     }
 
     /** A Coffer asks its policies, so nothing needs to be written. */

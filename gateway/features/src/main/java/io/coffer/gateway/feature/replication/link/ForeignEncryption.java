@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.replication.link;
 
-import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.header.EncryptionHeaders;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.util.List;
@@ -16,8 +15,6 @@ import software.amazon.awssdk.services.s3.model.UploadPartResponse;
  * leaves. The results last as long as one link. Thread-safe; blocks.
  */
 final class ForeignEncryption {
-    static final String REMEDY = "enable server-side encryption there, or replicate to another store";
-
     /** The bucket's default comes first, because the header would replace a KMS key with a weaker one. */
     private static final List<Map<String, String>> WITHOUT_KEY =
             List.of(Map.of(), Map.of(EncryptionHeaders.METHOD, "AES256"));
@@ -27,14 +24,6 @@ final class ForeignEncryption {
 
     ForeignEncryption(ForeignBucket there) {
         this.there = there;
-    }
-
-    /** The failure of an encrypted version at a store that does not encrypt it. */
-    static RemoteException lacking() {
-        return new RemoteException(
-                RequestError.INVALID_REQUEST.status(),
-                RequestError.INVALID_REQUEST.code(),
-                "the version is encrypted, and the destination does not encrypt it; " + REMEDY);
     }
 
     /**

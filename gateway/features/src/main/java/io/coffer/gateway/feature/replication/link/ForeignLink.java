@@ -43,6 +43,7 @@ public final class ForeignLink implements Link {
     private final ReplicationDestination destination;
     private final ForeignBucket there;
     private final ForeignEncryption encryption;
+    private final UnencryptedCopies unencrypted;
 
     ForeignLink(OwnSite site, Bucket bucket, ReplicationDestination destination, ForeignBucket there) {
         this.site = site;
@@ -50,6 +51,7 @@ public final class ForeignLink implements Link {
         this.destination = destination;
         this.there = there;
         this.encryption = new ForeignEncryption(there);
+        this.unencrypted = new UnencryptedCopies(site, bucket, destination);
     }
 
     @Override
@@ -321,7 +323,7 @@ public final class ForeignLink implements Link {
                                     SourceEntry.writtenSize(version.key(), version.size())));
         }
         ForeignUpload upload = upload(version, pace);
-        String copy = upload.run(encryption);
+        String copy = upload.run(encryption, unencrypted);
         if (upload.isInParts() && version.provenance().revision() > 0) {
             update(version, copy);
         }
@@ -420,22 +422,19 @@ public final class ForeignLink implements Link {
      * Stores ignore the headers of protections that they lack, so the copy of a protected version is read back. If the key may not do that, a lock
      * counts as missing, and the encryption as present, because it was tried before the upload.
      */
-    private @Nullable RemoteException shortcomingOf(ObjectVersion version, String copy) throws RemoteException {
+    private @Nullable RemoteException shortcomingOf(ObjectVersion version, String copy)
+            throws RemoteException, RequestException {
         VersionLock ours = version.attributes().lock();
         long now = site.metadata().dateClock().millis();
-        if (!ours.forbidsDeletion(now, false)
-                && !upload(version, new Pace(null)).needsEncryption()) {
+        // A copy that has arrived may be older than the encryption of its version.
+        boolean needsEncryption = destination.isOwed(version) && !unencrypted.areAllowed(version);
+        if (!ours.forbidsDeletion(now, false) && !needsEncryption) {
             return null;
         }
         HeadObjectResponse head = headIfAllowed(version.key(), copy);
-        return head != null && lacksEncryption(head, version)
+        return head != null && needsEncryption && head.serverSideEncryptionAsString() == null
                 ? refusal("the version is encrypted, and its copy is not; delete the copy, and resynchronise")
                 : ForeignLocks.dropped(ours, head == null ? VersionLock.NONE : ForeignBucket.lockOf(head), now);
-    }
-
-    private boolean lacksEncryption(HeadObjectResponse head, ObjectVersion version) {
-        return head.serverSideEncryptionAsString() == null
-                && upload(version, new Pace(null)).needsEncryption();
     }
 
     /** Asks for the copy of each version. The other objects of the destination are not listed. */
@@ -499,7 +498,7 @@ public final class ForeignLink implements Link {
         if (isOther(head, version)) {
             return "it is another object";
         }
-        if (lacksEncryption(head, version)) {
+        if (head.serverSideEncryptionAsString() == null && !unencrypted.areAllowed(version)) {
             return "it is not encrypted";
         }
         return Comparison.ofChanges(

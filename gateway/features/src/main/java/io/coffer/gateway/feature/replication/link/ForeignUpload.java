@@ -35,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -66,19 +67,13 @@ record ForeignUpload(
         return version.parts() > 0 || version.size() > MAX_WHOLE_BYTES;
     }
 
-    /** Whether a copy without encryption counts as none. The old store of an adoption keeps objects as it did before, if it cannot do better. */
-    boolean needsEncryption() {
-        Encryption encryption = version.attributes().encryption();
-        return encryption != null
-                && destination.kind() != ReplicationDestination.Kind.WRITE_BACK
-                && site.encryption().isChosen(bucket, encryption.method());
-    }
-
     /** Returns the id of the copy. */
-    String run(ForeignEncryption encryption) throws IOException, RequestException {
+    String run(ForeignEncryption encryption, UnencryptedCopies unencrypted) throws IOException, RequestException {
         Map<String, String> headers = headers();
-        if (version.attributes().encryption() != null && !CofferLink.isSealed(version)) {
-            headers.putAll(encryptionHeaders(encryption));
+        // A version of an earlier release will be encrypted here, so its copy should be too.
+        if ((version.attributes().encryption() != null || destination.requiresEncryption())
+                && !CofferLink.isSealed(version)) {
+            headers.putAll(encryptionHeaders(encryption, unencrypted));
         }
         Consumer<AwsRequestOverrideConfiguration.Builder> described = request -> headers.forEach(request::putHeader);
         String type = version.attributes().headers().getOrDefault("content-type", ContentHeaders.DEFAULT_CONTENT_TYPE);
@@ -98,15 +93,29 @@ record ForeignUpload(
         return Objects.requireNonNullElse(id, "");
     }
 
-    private Map<String, String> encryptionHeaders(ForeignEncryption encryption) throws RemoteException {
+    /** The headers with which the store encrypts the copy. A store that is known not to encrypt is not asked again before its next trial. */
+    private Map<String, String> encryptionHeaders(ForeignEncryption encryption, UnencryptedCopies unencrypted)
+            throws RemoteException, RequestException {
+        boolean allowed = unencrypted.areAllowed(version);
+        if (allowed && unencrypted.areNoted()) {
+            return Map.of();
+        }
+        Optional<Map<String, String>> headers;
         try {
-            return encryption.headers(version.key(), keyOfRule()).orElseThrow(ForeignEncryption::lacking);
+            headers = encryption.headers(version.key(), keyOfRule());
         } catch (RemoteException e) {
-            if (e.status() / 100 != 4 || needsEncryption()) {
+            if (e.status() / 100 != 4 || !allowed) {
                 throw e;
             }
             return Map.of();
         }
+        if (headers.isEmpty()) {
+            if (!allowed) {
+                throw unencrypted.refusal();
+            }
+            unencrypted.note(true);
+        }
+        return headers.orElse(Map.of());
     }
 
     /** The encoded user metadata, with the origin if there is room for it. */
