@@ -1,12 +1,8 @@
 package io.coffer.gateway.store.payload;
 
-import io.coffer.common.metadata.encryption.SealedLayout;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.InvalidAlgorithmParameterException;
-import java.security.InvalidKeyException;
 import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
 
 /**
  * Encrypts and decrypts the blocks of one run with AES-256-GCM. A block's nonce consists of its run and block number, and the run's
@@ -15,20 +11,14 @@ import javax.crypto.spec.GCMParameterSpec;
  */
 final class BlockCipher {
     private static final int NONCE_BYTES = 12;
-    private static final int TAG_BITS = 8 * SealedLayout.TAG_BYTES;
 
-    private final Cipher cipher;
     private final DataKey key;
     private final int mode;
     private final byte[] nonce = new byte[NONCE_BYTES];
     private final byte[] runLength = new byte[Long.BYTES];
 
     private BlockCipher(DataKey key, int mode, int run, long length) {
-        try {
-            this.cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
-        }
+
         this.key = key;
         this.mode = mode;
         ByteBuffer.wrap(nonce).putInt(0, run);
@@ -44,14 +34,9 @@ final class BlockCipher {
     }
 
     /** Sealing: {@code length} bytes become as many and a tag. Opening: they and the tag become the bytes. */
-    void apply(int block, byte[] from, int length, byte[] into) throws GeneralSecurityException {
-        begin(block);
-        cipher.doFinal(from, 0, length, into, 0);
-    }
+    void apply(CipherLease lease, int block, byte[] from, int length, byte[] into) throws GeneralSecurityException {
 
-    private void begin(int block) throws InvalidKeyException, InvalidAlgorithmParameterException {
         ByteBuffer.wrap(nonce).putInt(Integer.BYTES, block);
-        cipher.init(mode, key.secret(), new GCMParameterSpec(TAG_BITS, nonce));
-        cipher.updateAAD(runLength);
+        lease.begin(mode, key.secret(), nonce, runLength).doFinal(from, 0, length, into, 0);
     }
 }

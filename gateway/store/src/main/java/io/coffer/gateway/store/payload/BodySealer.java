@@ -79,8 +79,10 @@ public final class BodySealer {
         private final Seal seal;
         private final BlockCipher cipher;
         private final ByteBuffer tags;
-        private final byte[] plain;
-        private final byte[] sealed;
+
+        /** The plaintext of a block, which is encrypted in place, and room for its tag. */
+        private final byte[] buffer;
+
         private long left;
         private int filled;
         private int block;
@@ -90,8 +92,7 @@ public final class BodySealer {
             this.cipher = BlockCipher.sealing(key, seal.run(), length);
             this.tags = ByteBuffer.allocate(Math.toIntExact(SealedLayout.tagBytes(length)));
             int longest = (int) Math.min(length, SealedLayout.BLOCK_BYTES);
-            this.plain = new byte[longest];
-            this.sealed = new byte[longest + SealedLayout.TAG_BYTES];
+            this.buffer = new byte[longest + SealedLayout.TAG_BYTES];
             this.left = length;
         }
 
@@ -105,23 +106,23 @@ public final class BodySealer {
          * @return the block, sealed, until the next call; null when the buffer ends before it
          */
         public @Nullable ByteBuffer next(ByteBuffer data) {
-            int size = (int) Math.min(left, plain.length);
+            int size = (int) Math.min(left, SealedLayout.BLOCK_BYTES);
             int take = Math.min(size - filled, data.remaining());
-            data.get(plain, filled, take);
+            data.get(buffer, filled, take);
             filled += take;
             if (filled < size || size == 0) {
                 return null;
             }
-            try {
-                cipher.apply(block, plain, size, sealed);
+            try (CipherLease lease = CipherLease.take()) {
+                cipher.apply(lease, block, buffer, size, buffer);
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("sealing can't fail", e);
             }
-            tags.put(sealed, size, SealedLayout.TAG_BYTES);
+            tags.put(buffer, size, SealedLayout.TAG_BYTES);
             block++;
             filled = 0;
             left -= size;
-            return ByteBuffer.wrap(sealed, 0, size);
+            return ByteBuffer.wrap(buffer, 0, size);
         }
 
         /** Returns the authentication tags that follow the run's blocks, once all blocks are encrypted. */

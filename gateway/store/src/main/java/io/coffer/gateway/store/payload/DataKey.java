@@ -7,7 +7,6 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
-import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -23,8 +22,6 @@ public final class DataKey {
 
     private static final int SALT_BYTES = 16;
     private static final int NONCE_BYTES = 12;
-    private static final int TAG_BITS = 8 * SealedLayout.TAG_BYTES;
-    private static final String CIPHER = "AES/GCM/NoPadding";
 
     private final SecretKey key;
 
@@ -56,8 +53,8 @@ public final class DataKey {
         random.nextBytes(salt);
         byte[] wrapped = new byte[WRAPPED_BYTES];
         System.arraycopy(salt, 0, wrapped, 0, SALT_BYTES);
-        try {
-            wrapping(Cipher.ENCRYPT_MODE, wrappingKey, salt, context)
+        try (CipherLease lease = CipherLease.take()) {
+            wrapping(lease, Cipher.ENCRYPT_MODE, wrappingKey, salt, context)
                     .doFinal(key.getEncoded(), 0, BYTES, wrapped, SALT_BYTES);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("wrapping can't fail", e);
@@ -69,19 +66,17 @@ public final class DataKey {
     static DataKey unwrap(byte[] wrappingKey, byte[] context, byte[] wrapped) throws GeneralSecurityException {
         byte[] salt = new byte[SALT_BYTES];
         System.arraycopy(wrapped, 0, salt, 0, SALT_BYTES);
-        return new DataKey(wrapping(Cipher.DECRYPT_MODE, wrappingKey, salt, context)
-                .doFinal(wrapped, SALT_BYTES, wrapped.length - SALT_BYTES));
+        try (CipherLease lease = CipherLease.take()) {
+            return new DataKey(wrapping(lease, Cipher.DECRYPT_MODE, wrappingKey, salt, context)
+                    .doFinal(wrapped, SALT_BYTES, wrapped.length - SALT_BYTES));
+        }
     }
 
-    private static Cipher wrapping(int mode, byte[] wrappingKey, byte[] salt, byte[] context)
+    private static Cipher wrapping(CipherLease lease, int mode, byte[] wrappingKey, byte[] salt, byte[] context)
             throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance(CIPHER);
+
         // The key is used once, so its nonce may be a constant.
-        cipher.init(
-                mode,
-                new SecretKeySpec(Hmacs.sign(Hmacs.SHA_256, wrappingKey, salt), "AES"),
-                new GCMParameterSpec(TAG_BITS, new byte[NONCE_BYTES]));
-        cipher.updateAAD(context);
-        return cipher;
+        return lease.begin(
+                mode, new SecretKeySpec(lease.hmac(wrappingKey, salt), "AES"), new byte[NONCE_BYTES], context);
     }
 }

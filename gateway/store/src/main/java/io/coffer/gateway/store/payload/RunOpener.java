@@ -8,16 +8,11 @@ import java.security.GeneralSecurityException;
 public final class RunOpener {
     private final BlockCipher cipher;
     private final long length;
-    private final byte[] sealed;
-    private final byte[] plain;
 
     /** @param length the length of the run's plaintext */
     public RunOpener(DataKey key, DataSeal seal, long length) {
         this.cipher = BlockCipher.opening(key, seal.run(), length);
         this.length = length;
-        int longest = (int) Math.min(length, SealedLayout.BLOCK_BYTES);
-        this.sealed = new byte[longest + SealedLayout.TAG_BYTES];
-        this.plain = new byte[longest];
     }
 
     /**
@@ -39,10 +34,14 @@ public final class RunOpener {
             if (size > end - at) {
                 throw new IllegalArgumentException("a part of a block");
             }
-            from.get(at, sealed, 0, size);
-            tags.get(tag, sealed, size, SealedLayout.TAG_BYTES);
-            cipher.apply(block, sealed, size + SealedLayout.TAG_BYTES, plain);
-            into.put(at, plain, 0, size);
+            try (CipherLease lease = CipherLease.take()) {
+                byte[] sealed = lease.sealedBuffer(size);
+                byte[] plain = lease.plainBuffer(size);
+                from.get(at, sealed, 0, size);
+                tags.get(tag, sealed, size, SealedLayout.TAG_BYTES);
+                cipher.apply(lease, block, sealed, size + SealedLayout.TAG_BYTES, plain);
+                into.put(at, plain, 0, size);
+            }
             at += size;
         }
     }

@@ -38,6 +38,16 @@ class SealedBytesTest {
         return bytes;
     }
 
+    @Test
+    void aDerivedKeySealsTheSameBlockTwiceInARow() {
+        WrappingKey deriving = new WrappingKey(DataSeal.Wrapper.DERIVING, master, "");
+        byte[] plain = bytes(100);
+
+        assertThat(seal(deriving.derivedSealer(7, 100, secure), plain, 100).bytes())
+                .isEqualTo(
+                        seal(deriving.derivedSealer(7, 100, secure), plain, 100).bytes());
+    }
+
     /** A run as it lies in an extent. */
     private record Sealed(Seal seal, byte[] bytes) {}
 
