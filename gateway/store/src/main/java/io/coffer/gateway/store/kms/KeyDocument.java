@@ -8,6 +8,7 @@ import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.NamedValue.Stored;
+import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -29,7 +30,9 @@ final class KeyDocument {
 
     private final NamedValue<List<MasterKey>, RequestException> keys;
     private final NamedValue<Map<UUID, KeyUsers>, RequestException> users;
+    private final MetadataService metadata;
     private final InstantSource clock;
+    private final Recent<Boolean, List<MasterKey>> reads;
     private volatile Seen last = new Seen(0, 0, List.of(), Long.MIN_VALUE);
 
     private record Seen(long keysRevision, long usersRevision, List<MasterKey> keys, long askedMillis) {}
@@ -45,14 +48,27 @@ final class KeyDocument {
                 metadata, ValueNames.KEY_STORE, List.of(), KeyStoreCodec::decodeKeys, KeyStoreCodec::encode);
         this.users = new NamedValue<>(
                 metadata, ValueNames.KEY_USERS, Map.of(), KeyStoreCodec::decodeUsers, KeyStoreCodec::encodeUsers);
+        this.metadata = metadata;
         this.clock = clock;
+        this.reads = new Recent<>(clock);
     }
 
     /** The keys as they were at most a second ago. */
     List<MasterKey> recall() throws RequestException {
         Seen seen = last;
         long age = clock.millis() - seen.askedMillis;
-        return seen.askedMillis != Long.MIN_VALUE && age >= 0 && age < MAX_AGE_MILLIS ? seen.keys : find();
+        return seen.askedMillis != Long.MIN_VALUE && age >= 0 && age < MAX_AGE_MILLIS
+                ? seen.keys
+                : reads.share(true, this::find);
+    }
+
+    /** The same for the use of built-in keys. These cannot be disabled, so they are read again only if a change may have been announced. */
+    List<MasterKey> recallForBuiltIn() throws RequestException {
+        Seen seen = last;
+        long age = clock.millis() - seen.askedMillis;
+        return seen.askedMillis != Long.MIN_VALUE && age >= MAX_AGE_MILLIS && metadata.isCalmFor(age)
+                ? seen.keys
+                : recall();
     }
 
     /** The keys as they were last read or changed; empty before that. It never waits. */

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStoreException.Reason;
@@ -55,6 +56,9 @@ public final class KeyStore {
     private final Lock creation = new ReentrantLock();
     private final RootWrapping underRoot;
 
+    /** The start of the last read that has found the upgrade unfinished; 0 if there was none. */
+    private volatile long unfinishedMillis;
+
     /** @param region that keys' ARNs name */
     public KeyStore(MetadataService metadata, RootKeys roots, String region, InstantSource clock, SecureRandom random) {
         this.metadata = metadata;
@@ -88,7 +92,21 @@ public final class KeyStore {
 
     /** Whether every new object is encrypted. With the built-in key, that begins at cluster version 9. */
     public boolean encryptsByDefault() throws RequestException {
-        return hasRootKey() && (hasGivenKey() || metadata.hasReached(KnownVersions.RELEASE_0_6));
+        return hasRootKey() && (hasGivenKey() || isUpgraded());
+    }
+
+    /** Each write asks, so an unfinished upgrade is read again only after a second, or if a change may have been announced. */
+    private boolean isUpgraded() throws RequestException {
+        long now = clock.millis();
+        long age = now - unfinishedMillis;
+        if (age < Recent.MAX_AGE_MILLIS && metadata.isCalmFor(age)) {
+            return false;
+        }
+        boolean reached = metadata.hasReached(KnownVersions.RELEASE_0_6);
+        if (!reached) {
+            unfinishedMillis = now;
+        }
+        return reached;
     }
 
     /** Whether versions and uploads without an encryption may get sealed runs. No earlier release could read those. */
@@ -158,7 +176,8 @@ public final class KeyStore {
     }
 
     public MasterKey builtIn(BuiltInKey which) throws RequestException {
-        Optional<MasterKey> known = builtIn(document.recall(), which);
+        Optional<MasterKey> known =
+                builtIn(which == BuiltInKey.MANAGED ? document.recall() : document.recallForBuiltIn(), which);
         if (known.isPresent()) {
             return known.get();
         }
@@ -254,7 +273,10 @@ public final class KeyStore {
         if (name.equals(DataSeal.Wrapper.DERIVING)) {
             return wrapping(builtIn(BuiltInKey.CONVERTED), "");
         }
-        MasterKey key = byId(document.recall(), name).orElse(null);
+        MasterKey key = byId(document.recallForBuiltIn(), name).orElse(null);
+        if (key != null && !BuiltInKey.isOne(key)) {
+            key = byId(document.recall(), name).orElse(null);
+        }
         if (key == null) {
             key = byId(document.find(), name)
                     .orElseThrow(() ->

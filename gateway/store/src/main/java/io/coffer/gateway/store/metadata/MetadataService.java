@@ -7,6 +7,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.LockTime;
 import io.coffer.common.metadata.MetadataClient;
@@ -282,6 +283,11 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     /** Like {@link #hasReached}, but by the last answer, for a caller that must not wait. */
     public boolean isKnownToHaveReached(int wanted) {
         return version >= wanted;
+    }
+
+    /** Whether the system group has announced no change for at least so long. False while its announcements may be missed. */
+    public boolean isCalmFor(long millis) {
+        return millis >= 0 && client.changes().calm(Changes.Kind.SETTINGS).toMillis() > millis;
     }
 
     /** The id of the cluster as text. */

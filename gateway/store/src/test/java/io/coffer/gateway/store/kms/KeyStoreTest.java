@@ -3,8 +3,15 @@ package io.coffer.gateway.store.kms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Changes;
+import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.encryption.KeyStoreCodec;
@@ -13,6 +20,7 @@ import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.suite.Suite;
+import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -25,11 +33,13 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +98,71 @@ class KeyStoreTest {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(error));
+    }
+
+    /** Metadata that announce their changes. */
+    private record Announcing(MetadataClient client, Changes changes) implements MetadataClient {
+        @Override
+        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
+            return client.submit(group, request, command);
+        }
+
+        @Override
+        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
+            return client.query(group, query);
+        }
+    }
+
+    private KeyStore storeOfCalmCluster(MemoryMetadata groups, Changes changes, ManualTime time) {
+        changes.setComplete(true);
+        time.advance(Duration.ofHours(1));
+        InstantSource clock = () -> Instant.ofEpochMilli(now);
+        return new KeyStore(
+                new MetadataService(new Announcing(groups, changes), clock, () -> random, Duration.ofSeconds(1)),
+                new RootKeys(List.of(first), RootKeys.Origin.CLUSTER),
+                region,
+                clock,
+                secure);
+    }
+
+    @Test
+    void theKeyOfTheStoreIsReadAgainOnlyAfterAnAnnouncedChange() throws Exception {
+        ManualTime time = new ManualTime(now);
+        Changes changes = new Changes(time);
+        KeyStore other = storeOfCalmCluster(documents, changes, time);
+        MasterKey named = store.create(ACCOUNT, "named", "");
+        MasterKey key = other.builtIn(BuiltInKey.STORE);
+        store.rotate(key.id());
+        store.setEnabled(named.id(), false);
+        now += 1000;
+
+        int calls = documents.calls().size();
+        assertThat(other.wrapping(name(other.builtIn(BuiltInKey.STORE)), "").name())
+                .isEqualTo(name(key));
+        assertThat(documents.calls()).hasSize(calls);
+        assertRefused(RequestError.KMS_DISABLED, () -> other.wrapping(name(named), ""));
+
+        store.rotate(key.id());
+        changes.of(Changes.Kind.SETTINGS).note();
+        now += 1000;
+        assertThat(other.builtIn(BuiltInKey.STORE).newest().number()).isEqualTo(3);
+    }
+
+    @Test
+    void writesDoNotEachAskWhetherTheUpgradeIsFinished() throws Exception {
+        ManualTime time = new ManualTime(now);
+        Changes changes = new Changes(time);
+        try (MemoryMetadata groups = new MemoryMetadata(() -> now).upgradedTo(KnownVersions.RELEASE_0_6 - 1)) {
+            KeyStore other = storeOfCalmCluster(groups, changes, time);
+            assertThat(other.encryptsByDefault()).isFalse();
+            int calls = groups.calls().size();
+            assertThat(other.encryptsByDefault()).isFalse();
+            assertThat(groups.calls()).hasSize(calls);
+
+            groups.upgraded();
+            changes.of(Changes.Kind.SETTINGS).note();
+            assertThat(other.encryptsByDefault()).isTrue();
+        }
     }
 
     @Test
