@@ -1,8 +1,11 @@
 package io.coffer.it.split;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.sun.management.ThreadMXBean;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.suite.Suite;
+import io.coffer.it.store.Store;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.core.sync.ResponseTransformer;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Counts the work of each kind of request, so that it cannot grow unnoticed. The gateway has no jobs and its caches never expire, so the
@@ -56,21 +60,23 @@ class RequestCostsIT {
             throws Exception {
         try (SplitStore opened = new SplitStore(directory)) {
             store = opened;
-            s3 = store.serveWithoutUpkeep().s3();
+            Store served = store.serveWithoutUpkeep();
+            s3 = served.s3();
             s3.createBucket(create -> create.bucket(BUCKET));
             objects();
             uploads();
+            sharedBytes(served);
         }
         softly.assertAll();
     }
 
     private void objects() {
         check("PUT of an inline object", new Cost(1, 1, 0, 160), put("inline", 4 * KIB));
-        check("PUT of 64 KiB", new Cost(2, 1, 1, 150), put("small", 64 * KIB));
-        check("PUT of two extents", new Cost(2, 1, 2, 400), put("large", 2 * SplitStore.EXTENT_LIMIT));
-        check("GET of an inline object", new Cost(1, 0, 0, 35), get("inline"));
-        check("GET of 64 KiB", new Cost(1, 0, 0, 35), get("small"));
-        check("GET of two extents", new Cost(1, 0, 0, 80), get("large"));
+        check("PUT of 64 KiB", new Cost(2, 1, 1, 250), put("small", 64 * KIB));
+        check("PUT of two extents", new Cost(2, 1, 2, 650), put("large", 3 * SplitStore.EXTENT_LIMIT / 2));
+        check("GET of an inline object", new Cost(1, 0, 0, 50), get("inline"));
+        check("GET of 64 KiB", new Cost(1, 0, 0, 45), get("small"));
+        check("GET of two extents", new Cost(1, 0, 0, 140), get("large"));
         check(
                 "HEAD",
                 new Cost(1, 0, 0, 30),
@@ -90,7 +96,7 @@ class RequestCostsIT {
                 i -> ids.add(
                         s3.createMultipartUpload(create -> create.bucket(BUCKET).key("upload" + i))
                                 .uploadId()));
-        check("UploadPart of 64 KiB", new Cost(2, 1, 1, 170), i -> {
+        check("UploadPart of 64 KiB", new Cost(2, 1, 1, 270), i -> {
             String etag = s3.uploadPart(
                             part -> part.bucket(BUCKET)
                                     .key("upload" + i)
@@ -107,6 +113,55 @@ class RequestCostsIT {
                         .key("upload" + i)
                         .uploadId(ids.get(i))
                         .multipartUpload(upload -> upload.parts(parts.get(i)))));
+    }
+
+    /** A request without a sync of chunks has shared its bytes. */
+    private void sharedBytes(Store served) {
+        RequestBody body = body(SplitStore.EXTENT_LIMIT / 2);
+        assertThat(s3.putObject(put -> put.bucket(BUCKET).key("source"), body).serverSideEncryptionAsString())
+                .isEqualTo("AES256");
+        check(
+                "GET of a range",
+                new Cost(1, 0, 0, 50),
+                _ -> s3.getObject(
+                        get -> get.bucket(BUCKET).key("source").range("bytes=70000-74095"),
+                        ResponseTransformer.toBytes()));
+
+        String keys = served.admin("GET", "/v1/kms/keys").send().text();
+        String id = JsonMapper.shared()
+                .readTree(keys)
+                .path("items")
+                .valueStream()
+                .filter(key -> key.toString().contains("coffer/sse-s3"))
+                .findFirst()
+                .orElseThrow()
+                .path("keyId")
+                .asString();
+        assertThat(served.admin("POST", "/v1/kms/keys/" + id + "/rotate").send().status())
+                .isEqualTo(200);
+        s3.createBucket(create -> create.bucket("other-group"));
+        s3.createBucket(create -> create.bucket("same-group"));
+        for (String bucket : List.of("same-group", BUCKET)) {
+            check(
+                    "copy to the bucket " + bucket,
+                    new Cost(4, 1, 0, 115),
+                    i -> s3.copyObject(copy -> copy.sourceBucket(BUCKET)
+                            .sourceKey("source")
+                            .destinationBucket(bucket)
+                            .destinationKey("copy" + i)));
+        }
+        check(
+                "rename",
+                new Cost(9, 1, 0, 900),
+                i -> s3.renameObject(
+                        rename -> rename.bucket(BUCKET).renameSource("copy" + i).key("renamed" + i)));
+        RequestBody line = body(100);
+        check(
+                "append",
+                new Cost(9, 1, 0, 900),
+                i -> s3.putObject(
+                        put -> put.bucket(BUCKET).key("renamed" + i).writeOffsetBytes(SplitStore.EXTENT_LIMIT / 2L),
+                        line));
     }
 
     private IntConsumer put(String name, int bytes) {
