@@ -149,6 +149,7 @@ final class SimulatedSite implements AutoCloseable {
                 () -> random,
                 new ObjectWriter.Settings(1000, 1 << 20, "replica-3"));
         ClassCatalog classes = new Tiers(metadata, maps, _ -> null, () -> random, time).classes();
+        KeyStore keys = new KeyStore(metadata, roots, "us-east-1", clock, new SecureRandom());
         site = new OwnSite(
                 metadata,
                 new ObjectService(
@@ -156,13 +157,10 @@ final class SimulatedSite implements AutoCloseable {
                         reader,
                         writer,
                         classes,
-                        new ObjectService.Rules(new LockSettings(), null, null),
+                        new ObjectService.Rules(new LockSettings(), null, keys),
                         () -> random),
                 new Subscriptions(buckets, new BucketDocuments(metadata, cache)),
-                new ObjectEncryption(
-                        new KeyStore(metadata, roots, "us-east-1", clock, new SecureRandom()),
-                        CustomerKeyRule.ALWAYS,
-                        new SecureRandom()),
+                new ObjectEncryption(keys, CustomerKeyRule.ALWAYS, new SecureRandom()),
                 null,
                 null,
                 (_, _, _) -> {},

@@ -29,7 +29,6 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.Remotes;
-import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.Restores;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -47,13 +46,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class BackgroundRoomTest extends LockFixture {
     private static final long DISK = 1 << 30;
 
-    private final ObjectService objects = new ObjectService(
-            metadata,
-            reader,
-            writer,
-            tiers.classes(),
-            new ObjectService.Rules(new LockSettings(), null, null),
-            () -> random);
+    private final ObjectService objects =
+            new ObjectService(metadata, reader, writer, tiers.classes(), keylessRules(), () -> random);
 
     @AutoClose
     private final Remotes remotes =

@@ -22,7 +22,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.kms.BuiltInKey;
 import io.coffer.gateway.store.payload.DataKeys;
-import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.Interceptor;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -40,13 +39,8 @@ final class LargeCopiesTest extends SplitFixture {
     private static final int PIECES = 860;
 
     private final ObjectWriter longExtents = writer("replica-3", 64 << 20);
-    private final ObjectService service = new ObjectService(
-            metadata,
-            reader,
-            longExtents,
-            tiers.classes(),
-            new ObjectService.Rules(new LockSettings(), null, null),
-            () -> random);
+    private final ObjectService service =
+            new ObjectService(metadata, reader, longExtents, tiers.classes(), keylessRules(), () -> random);
 
     private final DataKeys opening = new DataKeys(name -> name.isCustomer() ? KEY : keyStore.wrapping(name, ""));
 

@@ -14,7 +14,6 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.tier.LockSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -30,13 +29,8 @@ final class LongReadsTest extends SplitFixture {
     private static final int EXTENTS = 8;
     private static final int LENGTH = EXTENTS * EXTENT_LIMIT;
 
-    private final ObjectService service = new ObjectService(
-            metadata,
-            downloads,
-            writer,
-            tiers.classes(),
-            new ObjectService.Rules(new LockSettings(), null, null),
-            () -> random);
+    private final ObjectService service =
+            new ObjectService(metadata, downloads, writer, tiers.classes(), keylessRules(), () -> random);
 
     private Bucket bucket;
     private byte[] dump;

@@ -23,7 +23,6 @@ import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.BucketCache;
-import io.coffer.gateway.store.tier.LockSettings;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
@@ -40,13 +39,8 @@ final class PartCopyQuotaTest extends ObjectDataFixture {
                         new QuotaHolder.OfAccount(owner),
                         new QuotaLimits(new Quantity(100, 9), 9, 0, QuotaLimits.Authority.OPERATOR));
         Bucket bucket = group.bucket("photos");
-        ObjectService objects = new ObjectService(
-                metadata,
-                reader,
-                writer,
-                tiers.classes(),
-                new ObjectService.Rules(new LockSettings(), null, null),
-                () -> random);
+        ObjectService objects =
+                new ObjectService(metadata, reader, writer, tiers.classes(), keylessRules(), () -> random);
         UploadId id = UploadId.create(System.currentTimeMillis(), random);
         // The checksum makes the copy read its source.
         metadata.submit(

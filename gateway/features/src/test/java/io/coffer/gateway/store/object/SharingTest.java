@@ -146,8 +146,11 @@ final class SharingTest extends SplitFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"append, false", "append, true", "compose, false", "parts, false", "parts, true"})
+    @CsvSource({"append, false", "append, true", "compose, false", "compose, true", "parts, false", "parts, true"})
     void aGrowingObjectIsRewrittenNowAndThen(String way, boolean encrypted) throws Exception {
+        if (encrypted) {
+            useStoreKey();
+        }
         chosen = encrypted ? encryption.ofReplica(bucket, Encryption.STORE_KEY, true, null) : plain;
         write(bucket, "line", 20, chosen);
         join(bucket, "log", chosen, Collections.nCopies(RUNS - 1, "line").toArray(String[]::new));

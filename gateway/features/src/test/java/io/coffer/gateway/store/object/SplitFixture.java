@@ -68,14 +68,19 @@ abstract class SplitFixture extends RewriteFixture {
             null,
             keyStore,
             secure);
-    final ObjectService objects = new ObjectService(
-            metadata,
-            reader,
-            writer,
-            tiers.classes(),
-            new ObjectService.Rules(new LockSettings(), null, null),
-            () -> random);
+    ObjectService objects = new ObjectService(metadata, reader, writer, tiers.classes(), keylessRules(), () -> random);
     private int created;
+
+    /** Lets the requests use the key of SSE-S3 from now on. */
+    void useStoreKey() {
+        objects = new ObjectService(
+                metadata,
+                reader,
+                writer,
+                tiers.classes(),
+                new ObjectService.Rules(new LockSettings(), null, keyStore),
+                () -> random);
+    }
 
     Bucket unversioned() {
         return group.given().bucket("bucket" + created++, OWNER);

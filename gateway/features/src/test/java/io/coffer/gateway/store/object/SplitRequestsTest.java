@@ -23,7 +23,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.metaserver.memory.Interceptor;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -356,13 +355,7 @@ final class SplitRequestsTest extends SplitFixture {
         objects.replicas().note(bucket, List.of(), entries);
 
         MetadataService stale = new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(1));
-        assertThat(new ObjectService(
-                                stale,
-                                reader,
-                                writer,
-                                tiers.classes(),
-                                new ObjectService.Rules(new LockSettings(), null, null),
-                                () -> random)
+        assertThat(new ObjectService(stale, reader, writer, tiers.classes(), keylessRules(), () -> random)
                         .replicas()
                         .seen(bucket, entries))
                 .containsOnlyKeys(entries);

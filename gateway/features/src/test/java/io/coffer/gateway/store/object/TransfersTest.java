@@ -89,6 +89,9 @@ final class TransfersTest extends SplitFixture {
     @ValueSource(ints = {-1, 0, 10, 5000, 700_000})
     void aRenameKeepsAllThatIsKnownOfAnObject(int length) throws Exception {
         for (WriteEncryption chosen : List.of(plain, customers, storeKey())) {
+            if (Encryption.STORE_KEY.equals(chosen.encryption())) {
+                useStoreKey();
+            }
             if (length < 0) {
                 writeInParts(bucket, "a", chosen);
             } else {
@@ -104,6 +107,7 @@ final class TransfersTest extends SplitFixture {
 
     @Test
     void compressedAndJoinedBytesMoveUnderTheirEncryption() throws Exception {
+        useStoreKey();
         WriteEncryption chosen = storeKey();
         byte[] text = text(400_000);
         try (StoredBody stored = writer.write(bucket, "b", body(text, 70_001), _ -> {}, chosen.sealer(), true)) {
@@ -154,7 +158,7 @@ final class TransfersTest extends SplitFixture {
         assertThat(outcome(() -> join(
                         object(bucket, "z", plain), List.of(new ComposeSource("a", VersionSelector.LATEST, "other")))))
                 .isEqualTo(RequestError.PRECONDITION_FAILED);
-        assertThat(outcome(() -> join(bucket, "z", storeKey(), "a"))).isEqualTo(RequestError.INVALID_REQUEST);
+        assertThat(outcome(() -> join(bucket, "z", customers, "a"))).isEqualTo(RequestError.INVALID_REQUEST);
         assertThat(group.calls(ObjectQuery.ReadRuns.class)).isEmpty();
 
         before(UploadCommand.PutPart.class::isInstance, () -> write(bucket, "z", 1, plain));

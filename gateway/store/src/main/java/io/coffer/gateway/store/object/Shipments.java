@@ -38,13 +38,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the bytes of versions to the partition of another key. Encrypted bytes move as they are stored, so no key is needed. Plaintext is encrypted for a recipient that has an encryption. A single
+ * Brings the bytes of versions to the partition of another key. Encrypted bytes move as they are stored, so no key is needed, except that short runs of SSE-S3 are joined. Plaintext is encrypted for a recipient that has an encryption. A single
  * range travels in the command that commits it, and several are collected in an upload. Thread-safe; blocks.
  */
 final class Shipments {
     private static final Logger LOG = LoggerFactory.getLogger(Shipments.class);
 
     private static final int RUNS_PER_PART = 5000;
+
+    /** Encrypted runs of this average length move as they are. Scattered ones are shorter, and a part has room for all that are not. */
+    private static final int LONG_RUN_BYTES = 1 << 20;
 
     private final MetadataService metadata;
     private final ObjectReader reader;
@@ -158,11 +161,11 @@ final class Shipments {
         };
     }
 
-    /** Encrypted runs cannot be joined on their way, and an object of parts or pieces may have more of them than a part can. */
+    /** Runs under a named or a customer's key are not joined on their way, and an object of parts or pieces may have more of them than a part can. */
     private long lengthOfPart(Bucket bucket, ObjectVersion source, long offset)
             throws RefusedException, RequestException {
         long length = Math.min(source.size() - offset, ObjectLimits.MAX_PUT_BYTES);
-        if (!isAssembled(source) || source.attributes().encryption() == null) {
+        if (!isAssembled(source) || mayGather(source)) {
             return length;
         }
         return sourceRuns.all(bucket, source, offset, length).stream()
@@ -275,9 +278,10 @@ final class Shipments {
         return source.attributes().encryption() == null && to.encryption() != null;
     }
 
-    /** Whether a shipment joins the runs of a version. Encrypted runs cannot be joined on their way. */
+    /** Whether a shipment may join the runs of a version. It has no right to use a named or a customer's key. */
     static boolean mayGather(ObjectVersion source) {
-        return isAssembled(source) && source.attributes().encryption() == null;
+        Encryption encryption = source.attributes().encryption();
+        return isAssembled(source) && (encryption == null || encryption.method() == Encryption.Method.STORE_KEY);
     }
 
     private boolean gathers(Bucket bucket, Range range) throws RefusedException, RequestException {
@@ -296,8 +300,10 @@ final class Shipments {
         List<DataRun> runs = runs(to.from(), range);
         ObjectReply found = new ObjectReply(source, range.offset(), range.part().size(), runs);
         reader.requireNotLost(found);
-        boolean sealed = source.attributes().encryption() != null;
-        BodySealer sealer = encrypts(source, to) ? keys.storeSealer() : null;
+        boolean encrypted = source.attributes().encryption() != null;
+        boolean joins = mayGather(source) && runs.size() > 1 && range.part().size() / runs.size() < LONG_RUN_BYTES;
+        boolean sealed = encrypted && !joins;
+        BodySealer sealer = encrypts(source, to) || (encrypted && joins) ? keys.storeSealer() : null;
         if (sealer == null
                 && runs.size() == 1
                 && runs.getFirst() instanceof DataRun.InlineRun inline

@@ -47,6 +47,7 @@ import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.payload.WrappingKey;
+import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.MemoryTierBucket;
 import io.coffer.gateway.store.tier.Tiers;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -327,5 +328,13 @@ abstract class ObjectDataFixture {
                 .flatMap(mark -> mark.missed().stream())
                 .map(missed -> missed.volume().value() + "/" + missed.index())
                 .toList();
+    }
+
+    /** The rules of a store without an encryption key, in which plaintext stays plaintext. */
+    ObjectService.Rules keylessRules() {
+        return new ObjectService.Rules(
+                new LockSettings(),
+                null,
+                new KeyStore(metadata, RootKeys.NONE, "us-east-1", InstantSource.system(), new SecureRandom()));
     }
 }
