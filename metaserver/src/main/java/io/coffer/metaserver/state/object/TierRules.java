@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Query;
@@ -8,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.change.ObjectChange;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.identity.CountReply;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -26,6 +28,7 @@ import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.Histories;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.LockQueue;
 import io.coffer.metaserver.state.content.MoveQueue;
@@ -256,9 +259,11 @@ public final class TierRules {
         if (copy == null) {
             return false;
         }
+        boolean isEncrypted = copy.extentLength() == SealedLayout.sealedLength(remote.length())
+                && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6);
         if (!remote.volume().isTier()
                 || copy.volume().isTier()
-                || copy.extentLength() != remote.length()
+                || (copy.extentLength() != remote.length() && !isEncrypted)
                 || tx.get(ContentRows.EXTENTS, ContentRows.extent(copy.extent())) != null) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "extent " + copy.extent() + " is not a new copy of a remote extent");

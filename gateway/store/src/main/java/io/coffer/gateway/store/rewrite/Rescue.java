@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings back the versions that moved to a remote tier after the backup from which the metadata were restored. Their runs name extents that were
- * deleted since, and the tier has the same bytes under the same origin. At a remote archive, one pass orders all restores, and later
+ * deleted since, and the tier has the same bytes under the same origin, encrypted if they were plaintext then. At a remote archive, one pass orders all restores, and later
  * ones fetch the bytes. Used by one thread.
  */
 final class Rescue implements TierUpkeep.Task {
@@ -52,6 +52,9 @@ final class Rescue implements TierUpkeep.Task {
     /** The time from which another pass is worthwhile; 0 if this one has had to wait for nothing. */
     private long againMillis;
 
+    /** Whether this pass has left a run whose encrypted copy needs a later cluster version. */
+    private boolean needsUpgrade;
+
     private @Nullable ClusterWalk walk;
 
     Rescue(Rewrites rewrites, StorageClass tier, TierState.Claim claim) {
@@ -68,6 +71,13 @@ final class Rescue implements TierUpkeep.Task {
 
     @Override
     public boolean step() throws JobException, RefusedException, RemoteException, RequestException {
+        if (needsUpgrade && walk == null && position.isEmpty()) {
+            if (!rewrites.keys.convertsPlaintext()) {
+                throw new JobException(
+                        "the tier has lost versions in encrypted form, which return after coffer admin upgrade finish");
+            }
+            needsUpgrade = false;
+        }
         if (walk == null) {
             OwnedTier.Page page = rewrites.tiers.own(tier).list(position);
             for (TierObject object : OrphanSweep.unnamed(rewrites, page.objects())) {
@@ -82,7 +92,7 @@ final class Rescue implements TierUpkeep.Task {
             if (position.isEmpty() && againMillis != 0) {
                 waits.rest(this, againMillis);
                 againMillis = 0;
-            } else if (position.isEmpty()) {
+            } else if (position.isEmpty() && !needsUpgrade) {
                 TierState.Claim done = new TierState.Claim(claim.token(), claim.heldBeforeMillis(), false);
                 rewrites.tiers.change(tier, state -> state.claim().equals(claim) ? state.with(done) : state);
                 return false;
@@ -108,6 +118,10 @@ final class Rescue implements TierUpkeep.Task {
                             bucket.qualifiedName(),
                             run.key(),
                             tier.name());
+                    continue;
+                }
+                if (same.extentLength() != slice.extentLength() && !run.plaintext()) {
+                    needsUpgrade = true;
                     continue;
                 }
                 if (isAwaited(same)) {
@@ -162,11 +176,11 @@ final class Rescue implements TierUpkeep.Task {
         if (successor != null && successor.volume().equals(tier.id())) {
             return successor;
         }
-        long length = slice.extentLength();
         return unnamed.getOrDefault(slice.origin(), List.of()).stream()
-                .filter(object -> object.length() == length)
+                .filter(object -> object.length() == slice.extentLength() || object.length() == slice.encryptedLength())
                 .findFirst()
-                .map(object -> new ExtentSlice(object.extent(), tier.id(), slice.owner(), length, 0, length))
+                .map(object ->
+                        new ExtentSlice(object.extent(), tier.id(), slice.owner(), object.length(), 0, object.length()))
                 .orElse(null);
     }
 

@@ -23,6 +23,7 @@ import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.tier.VersionRestore;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.metadata.GroupRounds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.WorkAssignment;
@@ -54,8 +55,16 @@ public final class Restorer implements Step {
      */
     private record Walk(ByteBuffer position, long expiresMillis, boolean hasArchive, boolean isWaiting) {}
 
-    /** @param lost the unreadable copy that the new one replaces */
-    private record Wanted(ExtentSlice remote, @Nullable ExtentId lost) {}
+    /**
+     * @param encrypts whether the remote extent has plaintext that must not reach the drives
+     * @param lost the unreadable copy that the new one replaces
+     */
+    private record Wanted(
+            ExtentSlice remote, boolean encrypts, @Nullable ExtentId lost) {
+        long length() {
+            return encrypts ? remote.encryptedLength() : remote.extentLength();
+        }
+    }
 
     Restorer(Rewrites rewrites, WorkAssignment.Source share) {
         this.rewrites = rewrites;
@@ -135,7 +144,7 @@ public final class Restorer implements Step {
                         && slice.volume().isTier()) {
                     boolean isInArchive = rewrites.copier.isInArchive(slice);
                     hasArchive |= isInArchive;
-                    Wanted wanted = prolong(group, slice, expires, complete != null);
+                    Wanted wanted = prolong(group, slice, run.plaintext(), expires, complete != null);
                     if (wanted != null && isInArchive) {
                         archived.put(slice, wanted);
                     } else if (wanted != null) {
@@ -195,18 +204,19 @@ public final class Restorer implements Step {
      *
      * @param checksCopy whether a copy that exists is read, so that an unreadable one is replaced
      */
-    private @Nullable Wanted prolong(GroupId group, ExtentSlice remote, long expiresMillis, boolean checksCopy)
+    private @Nullable Wanted prolong(
+            GroupId group, ExtentSlice remote, boolean encrypts, long expiresMillis, boolean checksCopy)
             throws ChunkException, RefusedException, RequestException {
         boolean needsNone = metadata.submit(group, new TierCommand.KeepCopy(remote.extent(), null, expiresMillis))
                         .count()
                 > 0;
         ExtentId lost = needsNone && checksCopy ? unreadableCopy(group, remote) : null;
-        return needsNone && lost == null ? null : new Wanted(remote, lost);
+        return needsNone && lost == null ? null : new Wanted(remote, encrypts, lost);
     }
 
     private void fetch(GroupId group, PolicyLayout layout, Wanted wanted, long expiresMillis)
             throws ChunkException, JobException, RefusedException, RequestException {
-        long length = wanted.remote().extentLength();
+        long length = wanted.length();
         VolumeKind kind = layout.policy().lastingKindFor(length);
         try (RunRewriter.Place place =
                 rewrites.rewriter.place(layout, kind, _ -> true, BackgroundRoom.Work.GROWING, length)) {
@@ -217,19 +227,17 @@ public final class Restorer implements Step {
     private void copy(GroupId group, Wanted wanted, Volume volume, long expiresMillis)
             throws ChunkException, RefusedException, RequestException {
         ExtentSlice remote = wanted.remote();
-        long length = remote.extentLength();
+        long length = wanted.length();
         // With an unrelated id, a restore of the metadata does not take the copy for the place to which the bytes have
         // moved.
         ExtentSlice copy = new ExtentSlice(rewrites.copier.newId(), volume.id(), group, length, 0, length);
-        if (rewrites.copier.copy(
-                remote,
-                volume,
-                copy.extent(),
-                () -> metadata.submit(
-                                        group,
-                                        new TierCommand.KeepCopy(remote.extent(), copy, expiresMillis, wanted.lost()))
+        ExtentCopier.Commit keep = () ->
+                metadata.submit(group, new TierCommand.KeepCopy(remote.extent(), copy, expiresMillis, wanted.lost()))
                                 .count()
-                        > 0)) {
+                        > 0;
+        if (wanted.encrypts()
+                ? rewrites.copier.copy(remote, rewrites.rewriter.sealing(remote), volume, copy.extent(), keep)
+                : rewrites.copier.copy(remote, volume, copy.extent(), keep)) {
             rewrites.restoredBytes.add(length);
         }
     }

@@ -177,7 +177,10 @@ final class RunRewriter {
         }
     }
 
-    /** The place from which a slice is copied: the slice itself, unless it is in a remote archive and has a readable restored copy. */
+    /**
+     * The place from which a slice is copied: the slice itself, unless it is in a remote archive and has a readable restored copy. The restored
+     * copy of plaintext may be encrypted, and is longer then.
+     */
     ExtentSlice nearest(GroupId group, ExtentSlice slice) throws RefusedException, RequestException {
         if (copier.isInArchive(slice)
                 && metadata.query(group, new TierQuery.GetCopy(slice)).runs().getFirst()

@@ -79,10 +79,11 @@ final class TierUpload {
         }
     }
 
-    private void upload(RunSource source, ExtentSlice slice) throws JobException, RefusedException, RequestException {
+    private void upload(RunSource stored, ExtentSlice slice) throws JobException, RefusedException, RequestException {
+        ExtentSlice from = rewriter.nearest(batch.target().partition().group(), slice);
+        RunSource source = new RunSource(stored.runs(), from.extentLength() != slice.extentLength());
         ExtentId id = copier.successor(slice);
         List<RunReplacement> replacements = source.replacements(batch.successor(source, id, tier.id(), null), true);
-        ExtentSlice from = rewriter.nearest(batch.target().partition().group(), slice);
         try {
             boolean taken = tier.store(
                     new TierObject(id, source.length()),

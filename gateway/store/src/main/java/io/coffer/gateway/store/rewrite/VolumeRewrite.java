@@ -175,7 +175,7 @@ final class VolumeRewrite {
             boolean taken = switch (from) {
                 case DataRun.ExtentRun(ExtentSlice slice) -> {
                     ExtentSlice nearest = rewriter.nearest(target.partition().group(), slice);
-                    yield slice.extentLength() == source.length()
+                    yield nearest.extentLength() == source.length()
                             ? copier.copy(nearest, volume, id, () -> batch.commit(replacements))
                             : copier.copy(
                                     nearest, rewriter.sealing(slice), volume, id, () -> batch.commit(replacements));
@@ -241,10 +241,10 @@ final class VolumeRewrite {
         return switch (source.stored()) {
             case DataRun.ExtentRun(ExtentSlice slice) -> {
                 ExtentSlice nearest = rewriter.nearest(target.partition().group(), slice);
-                if (source.encrypts()) {
-                    copier.read(nearest, rewriter.sealing(slice), into);
-                } else {
+                if (nearest.extentLength() == source.length()) {
                     copier.read(nearest, into);
+                } else {
+                    copier.read(nearest, rewriter.sealing(slice), into);
                 }
                 yield slice.origin();
             }

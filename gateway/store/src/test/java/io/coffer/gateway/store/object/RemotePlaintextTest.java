@@ -1,0 +1,104 @@
+package io.coffer.gateway.store.object;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.tier.Retrieval;
+import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.gateway.store.payload.BodySealer;
+import io.coffer.gateway.store.tier.Restores;
+import io.coffer.gateway.store.tier.TierLock;
+import io.coffer.gateway.store.tier.TierObject;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plaintext of an earlier release and remote tiers: its restored copies, and its rescue after a restore of the metadata. */
+class RemotePlaintextTest extends PlaintextFixture {
+    private static final int LENGTH = 60_000;
+
+    private StorageClass define(String name, String remoteClass) throws Exception {
+        StorageClass defined =
+                tiers.define(name, "", new StorageClass.Tier("r", "b", name + "/", remoteClass, true), false);
+        time.advance(Duration.ofMinutes(1));
+        return defined;
+    }
+
+    private void assertSealed(byte[] bytes, long origin) throws Exception {
+        assertThat(slices(bucket, "k")).extracting(ExtentSlice::seal).containsExactly(Seal.derived(origin, LENGTH));
+        assertThat(read(bucket, "k", VersionSelector.LATEST)).isEqualTo(bytes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoredCopyIsEncryptedAndCanBeTheSourceOfAMove(boolean toOtherTier) throws Exception {
+        StorageClass deep = define("DEEP", "DEEP_ARCHIVE");
+        byte[] bytes = put(bucket, "k", LENGTH);
+        long origin = slices(bucket, "k").getFirst().origin();
+        transition("k", deep);
+        finish(mover);
+        group.upgraded();
+
+        Step restorer = rewrites.restores(() -> _ -> true);
+        new Restores(metadata).begin(bucket, head("k"), 1, Retrieval.STANDARD);
+        finish(restorer);
+        remote.finishRestores();
+        ahead = ahead.plusMinutes(31);
+        finish(restorer);
+        remote.expireRestores();
+        assertSealed(bytes, origin);
+
+        // Both tiers have the same remote here, which has one owner.
+        remote.objects.remove("coffer-tier.json");
+        StorageClass other = define("OTHER", "");
+        transition("k", toOtherTier ? other : null);
+        finish(mover);
+        ahead = ahead.plusDays(5);
+        reclaim();
+        assertThat(volumes(head("k"))).containsExactly(toOtherTier ? other.id() : COPIES);
+        assertSealed(bytes, origin);
+    }
+
+    @Test
+    void lostPlaintextIsRescuedFromItsEncryptedCopyOnceTheUpgradeIsFinished() throws Exception {
+        StorageClass cold = define("COLD", "");
+        byte[] bytes = put(bucket, "k", LENGTH);
+        ExtentSlice lost = slices(bucket, "k").getFirst();
+        for (int index = 0; index < 3; index++) {
+            store.delete(new ChunkAddress(members.get(3 + index).disk(), COPIES, 1, lost.extent(), index));
+        }
+        BodySealer.Run run = keyStore.derivedSealer(lost.origin(), LENGTH).run(LENGTH);
+        TierObject copy = new TierObject(lost.extent().successor(0, random), lost.encryptedLength());
+        ByteBuffer sealed = ByteBuffer.allocate((int) copy.length())
+                .put(Objects.requireNonNull(run.next(ByteBuffer.wrap(bytes))))
+                .put(run.tags());
+        tiers.own(cold)
+                .store(
+                        copy,
+                        (position, into) -> into.put(sealed.slice((int) position, into.remaining())),
+                        Map.of(),
+                        TierLock.NONE,
+                        () -> true);
+
+        tiers.claim(cold, true);
+        assertThatThrownBy(() -> finish(upkeep))
+                .isInstanceOf(JobException.class)
+                .hasMessageContaining("upgrade finish");
+        assertThat(tiers.stateOf(cold).claim().rescuing()).isTrue();
+
+        group.upgraded();
+        finish(upkeep);
+        assertThat(tiers.stateOf(cold).claim().rescuing()).isFalse();
+        assertSealed(bytes, lost.origin());
+    }
+}
