@@ -34,9 +34,11 @@ export const de: typeof en = {
   enable: "Aktivieren",
   enableText: "Objekte mit diesem Schlüssel lassen sich wieder lesen und schreiben.",
   readOnly: "Hier lassen sich keine Schlüssel erstellen",
-  readOnlyText: "Öffnen Sie die Konsole eines Gateways, nicht die eines Metaservers. Ein begonnenes Upgrade muss außerdem abgeschlossen sein.",
+  readOnlyText:
+    "Öffnen Sie die Konsole eines Gateways, nicht die eines Metaservers. Ein begonnenes Upgrade muss außerdem abgeschlossen sein.",
   earlierRootKey: "Einige Schlüssel hängen noch von einem anderen Verschlüsselungsschlüssel ab",
-  earlierRootKeyText: "Bewahren Sie ihn vorerst auf. Der Speicher stellt diese Schlüssel selbst um, sobald jedes Gateway den neuen hat und kein Upgrade mehr offen ist.",
+  earlierRootKeyText:
+    "Bewahren Sie ihn vorerst auf. Der Speicher stellt diese Schlüssel selbst um, sobald jedes Gateway den neuen hat und kein Upgrade mehr offen ist.",
   scopes: {
     "": "Gewählte Konten",
     "every-account": "Jedes Konto",

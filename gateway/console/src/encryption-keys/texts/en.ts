@@ -31,9 +31,11 @@ export const en = {
   enable: "Enable",
   enableText: "The objects with this key can be read and written again.",
   readOnly: "Keys cannot be created here",
-  readOnlyText: "Open the console of a gateway, not that of a metaserver. An upgraded cluster also needs its upgrade finished.",
+  readOnlyText:
+    "Open the console of a gateway, not that of a metaserver. An upgraded cluster also needs its upgrade finished.",
   earlierRootKey: "Some keys still depend on another encryption key",
-  earlierRootKeyText: "Keep that encryption key for now. The store rewraps these keys by itself when every gateway has the new one and no upgrade is unfinished.",
+  earlierRootKeyText:
+    "Keep that encryption key for now. The store rewraps these keys by itself when every gateway has the new one and no upgrade is unfinished.",
   scopes: {
     "": "Chosen accounts",
     "every-account": "Every account",
