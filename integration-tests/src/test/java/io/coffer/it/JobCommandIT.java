@@ -37,6 +37,7 @@ class JobCommandIT {
             "gateway/features/src/main/java/io/coffer/gateway/feature/acme/AcmeWatch.java",
             "deploy/src/main/java/io/coffer/deploy/backup/DiskBackupWorker.java",
             "deploy/src/main/java/io/coffer/deploy/backup/SeedKeeper.java",
+            "deploy/src/main/java/io/coffer/deploy/node/ClusterKeyFile.java",
             "deploy/src/main/java/io/coffer/deploy/node/HostKey.java",
             "metaserver/src/main/java/io/coffer/metaserver/join/SharedCertificate.java",
             "gateway/features/src/main/java/io/coffer/gateway/feature/address/AddressSignal.java",
