@@ -21,6 +21,7 @@ final class ChangeKinds {
             ValueNames.HISTORY,
             ValueNames.CERTIFICATES,
             ValueNames.DRIVES,
+            ValueNames.DRIVE_HISTORY,
             ValueNames.ALARM_LEDGER,
             ValueNames.ALARM_ONSETS,
             ValueNames.BACKUP_MARKS,

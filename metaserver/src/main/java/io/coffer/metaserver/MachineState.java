@@ -164,6 +164,20 @@ final class MachineState implements ReplicatedState {
     }
 
     @Override
+    public void purgeDeleted() throws IOException {
+        try {
+            machine.purgeDeleted();
+        } catch (StoreException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void cancelPurge() {
+        machine.cancelPurge();
+    }
+
+    @Override
     public List<String> files() throws IOException {
         try {
             return machine.files();

@@ -29,6 +29,7 @@ import io.coffer.metaserver.background.Background;
 import io.coffer.metaserver.background.lifecycle.LifecyclePace;
 import io.coffer.metaserver.background.node.Heartbeats;
 import io.coffer.metaserver.background.reclaim.BackupRetention;
+import io.coffer.metaserver.background.step.Calls;
 import io.coffer.metaserver.background.step.Groups;
 import io.coffer.metaserver.command.CommandBatcher;
 import io.coffer.metaserver.consensus.ConsensusGroup;
@@ -531,6 +532,11 @@ public final class MetaServer implements Closeable, Measured {
                 retention);
         opened.add(started);
         metrics.include(started);
+        opened.add(scheduler.start(purge(new Calls(client(), clock, random)).job(pace.buckets())));
+    }
+
+    MetadataPurge purge(Calls calls) {
+        return new MetadataPurge(calls, raft, config.identity().node());
     }
 
     @Override

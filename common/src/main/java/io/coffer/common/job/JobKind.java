@@ -57,6 +57,7 @@ public enum JobKind {
     DISK_REPORTS(Ownership.LEADER, Pause.REFUSED, "", "Records the state and free space of disks."),
     DOMAIN_WATCH(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to custom domains and their certificates."),
+    DRIVE_HISTORY(Ownership.SHARE, Pause.REFUSED, "", "Records which drives have held plaintext or keys."),
     DRIVE_RECORDS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the model, serial number and slot of each disk."),
     ENCRYPTION(Ownership.SHARE, Pause.ALLOWED, "", "Encrypts the objects that earlier releases stored in plaintext."),
     ERASURE_CODING(
@@ -104,6 +105,11 @@ public enum JobKind {
             Pause.REFUSED,
             "",
             "Records the position of the metadata on each disk of a single node."),
+    METADATA_PURGE(
+            Ownership.EVERY_PROCESS,
+            Pause.ALLOWED,
+            "",
+            "Rewrites the metadata files once after old objects were encrypted, so that no plaintext stays in them."),
     METADATA_SCRUB(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Verifies the checksums of the metadata files."),
     METADATA_SPACE(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Shrinks the metadata of a single node while a disk is full."),
@@ -121,6 +127,11 @@ public enum JobKind {
             "Sends identities and the settings of buckets to the other site of a pair."),
     /** It is late one hour after the grace period of deleted data has ended. */
     PART_RELEASE(Ownership.LEADER, Pause.ALLOWED, "", "Releases the parts of deleted objects and aborted uploads."),
+    PLAINTEXT_WATCH(
+            Ownership.LEADER,
+            Pause.ALLOWED,
+            "",
+            "Finds the moment from which the plaintext of earlier releases cannot reach a new drive."),
     RATE_LIMITS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows the changes of rate limits."),
     RATE_SHARES(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Divides the rate limits in use among the gateways."),
     QUOTAS(

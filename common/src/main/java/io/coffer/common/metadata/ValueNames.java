@@ -45,6 +45,8 @@ public final class ValueNames {
     public static final String HISTORY = listed("history/");
     public static final String CERTIFICATES = listed("certificates/");
     public static final String DRIVES = listed("drives/");
+    public static final String DRIVE_HISTORY = listed("drive-history/");
+    public static final String PLAINTEXT_TRACES = listed("plaintext-traces");
     public static final String ALARM_LEDGER = listed("alarm-ledger/");
     public static final String ALARM_ONSETS = listed("alarm-onsets");
     public static final String WINDOW_INCIDENTS = listed("window-incidents");

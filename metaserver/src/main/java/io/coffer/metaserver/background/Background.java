@@ -31,6 +31,7 @@ import io.coffer.metaserver.background.reclaim.Chunks;
 import io.coffer.metaserver.background.reclaim.OrphanCollector;
 import io.coffer.metaserver.background.reclaim.OrphanNotes;
 import io.coffer.metaserver.background.reclaim.PartReleaser;
+import io.coffer.metaserver.background.reclaim.PlaintextWatch;
 import io.coffer.metaserver.background.reclaim.ReclaimLimits;
 import io.coffer.metaserver.background.reclaim.Reclaimer;
 import io.coffer.metaserver.background.step.Calls;
@@ -158,6 +159,7 @@ public final class Background implements Closeable, Measured {
         VolumeKeeper keeper = new VolumeKeeper(calls, groups, disks, ticker, policies, heartbeats.isEmpty());
         MemberReplacer replacer = new MemberReplacer(calls, groups, disks, ticker);
         Rebalancer rebalancer = new Rebalancer(calls, groups, disks, ticker, policies);
+        PlaintextWatch plaintext = new PlaintextWatch(calls, scanned, groups);
         List<Job> ofSystemGroup = List.of(
                 Job.of(JobKind.REPAIR_WATCH, repair, busy, pace.disks())
                         .watching(Changes.Kind.DATA)
@@ -174,6 +176,9 @@ public final class Background implements Closeable, Measured {
                         .watching(Changes.Kind.SETTINGS)
                         .awakeWhile(allowed::isStalled)
                         .reporting(allowed::progress),
+                Job.of(JobKind.PLAINTEXT_WATCH, plaintext, busy, pace.buckets())
+                        .watching(Changes.Kind.DATA)
+                        .awakeWhile(plaintext::isWaiting),
                 Job.of(JobKind.BUCKET_RECOVERY, new BucketFinisher(calls, groups, clock), busy, pace.buckets()),
                 Job.of(JobKind.WINDOW_EXPIRY, new WindowKeeper(calls, groups), busy, pace.buckets()),
                 Job.of(JobKind.BUCKET_PURGE, purger, Pace.PURGE_PAUSE, pace.volumes())

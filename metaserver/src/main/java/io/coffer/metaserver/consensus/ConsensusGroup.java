@@ -359,6 +359,26 @@ public final class ConsensusGroup implements Proposer {
                 .build();
     }
 
+    /**
+     * Rewrites the state's files without deleted content. A new member or copy begins with the newest checkpoint, and gets no entry before it.
+     *
+     * @return the purge, which is complete after a further entry and a checkpoint
+     */
+    public Purge purgeDeleted() throws IOException {
+        BooleanSupplier open = machine.state().staysOpen();
+        machine.state().useOrThrow(ReplicatedState::purgeDeleted);
+        long index = machine.state().figure(state -> state.applied().index());
+        return new Purge(open, () -> machine.checkpointer().newestIndex() > index && copies.haveCheckpointAfter(index));
+    }
+
+    /**
+     * The result of {@link #purgeDeleted}.
+     *
+     * @param isValid holds until the state is closed, or replaced by a received checkpoint
+     * @param isComplete holds once the newest checkpoint has only the new files, also in the copies that could take this directory's place
+     */
+    public record Purge(BooleanSupplier isValid, BooleanSupplier isComplete) {}
+
     /** See {@link LogCompaction#run}. */
     void checkpoint() throws IOException {
         compaction.run();

@@ -207,6 +207,11 @@ final class GroupCopier implements Retention.Member {
         return target;
     }
 
+    /** The last entry in its newest checkpoint. */
+    long checkpoint() {
+        return checkpoint;
+    }
+
     /** The last entry that is on its disk. */
     long stored() {
         return stored;

@@ -86,6 +86,11 @@ final class GroupCopies {
         return answered;
     }
 
+    /** Whether each copy that counts has a checkpoint of a later entry. The others are filled again before they count. */
+    boolean haveCheckpointAfter(long index) {
+        return copiers.stream().allMatch(copier -> !copier.isWaitedFor() || copier.checkpoint() > index);
+    }
+
     void checkpointTaken() {
         copiers.forEach(GroupCopier::checkpointTaken);
     }

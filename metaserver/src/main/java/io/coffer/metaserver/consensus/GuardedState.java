@@ -150,6 +150,12 @@ final class GuardedState {
     }
 
     void close() throws IOException {
+        use(
+                open -> {
+                    open.cancelPurge();
+                    return true;
+                },
+                false);
         long stamp = guard.writeLock();
         try {
             ReplicatedState open = state;

@@ -415,7 +415,12 @@ public final class RaftNode implements Closeable {
 
     /** Has every group take a checkpoint soon and purge its log, to give space back. */
     public void requestCheckpoints() {
-        groups.keySet().forEach(group -> checkpoints.request(group, () -> checkpoint(group)));
+        groups.keySet().forEach(this::requestCheckpoint);
+    }
+
+    /** The same for one group. */
+    public void requestCheckpoint(GroupId group) {
+        checkpoints.request(group, () -> checkpoint(group));
     }
 
     private void checkpoint(GroupId group) {

@@ -86,6 +86,12 @@ public interface ReplicatedState extends Closeable {
      */
     void checkpoint(String directory) throws IOException;
 
+    /** Rewrites its files without the content that was deleted before the call. It takes long, and may run beside {@link #apply}. */
+    default void purgeDeleted() throws IOException {}
+
+    /** Makes {@link #purgeDeleted} fail soon, because the state is about to be closed. */
+    default void cancelPurge() {}
+
     /** The paths of the complete, unchanging files that it needs now. It may delete any of them later. */
     List<String> files() throws IOException;
 

@@ -380,6 +380,16 @@ public final class GroupMachine implements AutoCloseable {
         store.checkpoint(newDirectory);
     }
 
+    /** See {@link GroupStore#purgeDeleted}. */
+    public void purgeDeleted() {
+        store.purgeDeleted();
+    }
+
+    /** See {@link GroupStore#cancelPurge}. */
+    public void cancelPurge() {
+        store.cancelPurge();
+    }
+
     /** See {@link GroupStore#verifyManifest}. */
     public void verifyManifest() throws IOException {
         store.verifyManifest();

@@ -20,6 +20,7 @@ import io.coffer.common.metadata.quota.Allowance;
 import io.coffer.common.metadata.quota.LedgerEntry;
 import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.Quota;
+import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.state.bucket.BucketRows;
@@ -99,6 +100,11 @@ final class RenewedCluster {
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.APPROVALS));
         // A token may have been withdrawn or used since the backup.
         each(tx, ClusterRows.TOKENS, 't', (row, _) -> tx.delete(ClusterRows.TOKENS, row));
+        // The restored objects may have plaintext again, and the disks may have more of it than the backup knows.
+        DocumentReply traces = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.PLAINTEXT_TRACES));
+        if (traces != null && PlaintextTraces.decode(traces.value()).stage() != PlaintextTraces.Stage.GONE) {
+            put(ValueNames.PLAINTEXT_TRACES, PlaintextTraces.NONE.encode());
+        }
         DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_MARKS));
         if (marks != null) {
             // An outside backup has copied itself as one that is running.

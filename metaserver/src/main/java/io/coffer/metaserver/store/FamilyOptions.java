@@ -8,6 +8,7 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.IndexType;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.TablePropertiesCollectorFactory;
 
@@ -80,6 +81,13 @@ final class FamilyOptions implements AutoCloseable {
                         .setBlobGarbageCollectionForceThreshold(BLOB_GARBAGE);
         }
         return options.setTableFormatConfig(table);
+    }
+
+    /** The options with which a compaction rewrites all blob files, or only the usual ones. */
+    static MutableColumnFamilyOptions rewritingBlobs(boolean all) {
+        return MutableColumnFamilyOptions.builder()
+                .setBlobGarbageCollectionAgeCutoff(all ? 1 : BLOB_AGE_CUTOFF)
+                .build();
     }
 
     /** Only {@link Options} can carry a collector of table properties. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
@@ -69,6 +70,9 @@ public final class GroupStore implements AutoCloseable {
     private final LongAdder steppedOver = new LongAdder();
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final ReadOptions latest = new ReadOptions();
+    private final CompactRangeOptions purge = new CompactRangeOptions()
+            .setExclusiveManualCompaction(false)
+            .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce);
     private volatile AppliedIndex applied = AppliedIndex.NONE;
 
     /** The cluster version in the format row. */
@@ -367,6 +371,36 @@ public final class GroupStore implements AutoCloseable {
         }
     }
 
+    /**
+     * Rewrites the files that may hold content or secrets, so that none of them keeps a row that was deleted before the call. The last checkpoint
+     * keeps the former files, so this needs their size once more. One thread at a time.
+     */
+    public void purgeDeleted() {
+        if (new File(directory).getUsableSpace() < 2 * bytes()) {
+            throw new StoreException(
+                    "rewriting the metadata in " + directory + " needs twice their size of free space");
+        }
+        flush();
+        try {
+            for (Family family : kind == GroupKind.SYSTEM ? Family.of(kind) : List.of(Family.INLINE)) {
+                // A compaction otherwise leaves the newer blob files as they are.
+                db.setOptions(handle(family), FamilyOptions.rewritingBlobs(true));
+                try {
+                    db.compactRange(handle(family), null, null, purge);
+                } finally {
+                    db.setOptions(handle(family), FamilyOptions.rewritingBlobs(false));
+                }
+            }
+        } catch (RocksDBException e) {
+            throw new StoreException("can't rewrite the metadata in " + directory, e);
+        }
+    }
+
+    /** Makes a present or later {@link #purgeDeleted} fail soon, so that the store can be closed. Any thread may call it before the close. */
+    public void cancelPurge() {
+        purge.setCanceled(true);
+    }
+
     /** The paths of the tables and blob files that are in use now. A compaction may delete any of them later. */
     public List<String> files() {
         try {
@@ -481,6 +515,7 @@ public final class GroupStore implements AutoCloseable {
         db.close();
         unlogged.close();
         latest.close();
+        purge.close();
         release(owned);
     }
 

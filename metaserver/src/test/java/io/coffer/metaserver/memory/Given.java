@@ -6,6 +6,7 @@ import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.TestValues;
@@ -167,6 +168,16 @@ public final class Given {
                         ContentRows.EXTENTS,
                         ContentRows.extent(slice.extent()),
                         new StoredExtent(slice.volume(), slice.extentLength(), 1, 0)));
+    }
+
+    /** The row of a pack with this many runs, which is on no queue. */
+    public void pack(GroupId group, ExtentId extent, VolumeId volume, long runs) {
+        metadata.edit(
+                group,
+                tx -> tx.put(
+                        ContentRows.EXTENTS,
+                        ContentRows.extent(extent),
+                        new StoredExtent(volume, 100, runs, 0, TestGroup.BUCKET, runs)));
     }
 
     /** An extent that nothing uses any more, whose chunks may be deleted from {@code dueMillis} on. */

@@ -4,6 +4,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,18 @@ public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R
 
     /** Lists the extents of a volume whose deletion is postponed, in the order of their ids. */
     record ListPostponed(VolumeId volume, @Nullable ExtentId after, int limit) implements ReclaimQuery<ReclaimReply> {}
+
+    /**
+     * Searches the rows that outlive their objects for the first one that keeps plaintext. Send it only from cluster version 9 on.
+     *
+     * @param position empty, or from an earlier reply
+     * @param packsBeforeMillis a pack in use that was born before this time counts as plaintext
+     */
+    record FindTrace(ByteBuffer position, long packsBeforeMillis) implements ReclaimQuery<TraceReply> {
+        public FindTrace {
+            position = position.asReadOnlyBuffer();
+        }
+    }
 
     /** Summarises the waiting work. Its cost does not depend on the number of extents. */
     record GetReclaimBacklog() implements ReclaimQuery<ReclaimBacklog> {}

@@ -41,6 +41,7 @@ public final class ReclaimQueries {
                 checkCount(q.limit());
                 yield ReclaimQueue.findKept(reader, q, StateLimits.SCANNED_EXTENTS);
             }
+            case ReclaimQuery.FindTrace q -> TraceSearch.page(reader, q, StateLimits.SCANNED_EXTENTS);
             case ReclaimQuery.MeasureQueue q ->
                 ReclaimQueue.measure(reader, q.fromMillis(), StateLimits.SCANNED_EXTENTS);
             case ReclaimQuery.FindUsedVolumes q -> usedVolumes(reader, q, StateLimits.SCANNED_EXTENTS);

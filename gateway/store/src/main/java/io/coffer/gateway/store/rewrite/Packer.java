@@ -12,6 +12,7 @@ import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
@@ -75,6 +76,9 @@ public final class Packer implements Step {
     private String after = "";
     private int sweptBuckets;
 
+    /** See {@link PlaintextTraces#packsBeforeMillis}. */
+    private long packsBeforeMillis;
+
     /** The classes in this cluster that take objects, and the absence of a class. */
     private List<Optional<StorageClass>> places = List.of();
 
@@ -119,6 +123,7 @@ public final class Packer implements Step {
     }
 
     private void listBuckets() throws RequestException {
+        packsBeforeMillis = PlaintextTraces.in(metadata).read().value().packsBeforeMillis();
         BucketsReply page = rewrites.buckets.listWithDeleted(null, "", after, BUCKETS_PER_PAGE);
         places = Stream.concat(
                         Stream.of(Optional.<StorageClass>empty()),
@@ -214,6 +219,12 @@ public final class Packer implements Step {
 
         private void collect(List<FoundRun> found, PolicyLayout layout, long nowMillis, List<FoundRun> into) {
             for (FoundRun run : found) {
+                if (isInOldPack(run)) {
+                    // A further walk checks that none has stayed.
+                    isFinal = false;
+                    into.add(run);
+                    continue;
+                }
                 boolean isLeaving = layout.isLeaving(run.stored());
                 if (!isLeaving && !isWasteful(run, layout)) {
                     continue;
@@ -238,11 +249,16 @@ public final class Packer implements Step {
                 throws RefusedException, RequestException {
             try {
                 RunRewriter.Target target = rewrites.target(bucket, partition, rewrites.policyOf(bucket, place), runs);
+                List<FoundRun> old = runs.stream().filter(this::isInOldPack).toList();
                 RunRewriter.Result result = rewrites.rewriter.rewrite(
                         target,
                         runs.stream()
-                                .filter(run -> target.layout().mayPack(run.stored()))
+                                .filter(run ->
+                                        !isInOldPack(run) && target.layout().mayPack(run.stored()))
                                 .toList());
+                if (!old.isEmpty()) {
+                    result = result.and(rewrites.rewriter.encrypt(target, old));
+                }
                 rewrites.packedBytes.add(result.bytes());
                 isFinal &= result.failed().isEmpty();
                 return true;
@@ -268,7 +284,8 @@ public final class Packer implements Step {
             }
             // A conversion changes the layout without a write.
             changes = find(ByteBuffer.allocate(0), 0, 0).changes()
-                    + bucket.policyChange().millis();
+                    + bucket.policyChange().millis()
+                    + packsBeforeMillis;
             boolean isDue = last == null
                     || !last.isFinal()
                     || last.changes() != changes
@@ -281,6 +298,14 @@ public final class Packer implements Step {
             return metadata.query(
                     partition.group(),
                     new FindRuns(MetadataService.ref(bucket, partition), "", from, shorterThan, false, limit));
+        }
+
+        /** Whether a run keeps a pack in use that may have the plaintext of other objects. */
+        private boolean isInOldPack(FoundRun run) {
+            return run.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
+                    && slice.packing() != null
+                    && !run.isInTier()
+                    && slice.extent().birthMillis() < packsBeforeMillis;
         }
 
         private static boolean isWasteful(FoundRun run, PolicyLayout layout) {

@@ -137,6 +137,7 @@ final class VolumeRewrite {
     /** The bytes of all disks that it takes to leave a source where it is; unlimited if it must move. */
     private long cost(RunSource source) {
         if (!(source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice))
+                || savesNothing
                 || source.encrypts()
                 || !layout.fits(source.stored())
                 || layout.isLeaving(source.stored())) {

@@ -11,9 +11,11 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.tier.ClassChange;
 import io.coffer.common.metadata.tier.StorageClass;
@@ -118,6 +120,27 @@ class PackingTest extends RewriteFixture {
         for (String key : objects.keySet()) {
             assertHas(bucket, key, objects.get(key));
         }
+    }
+
+    @Test
+    void aPackThatMayHaveDeletedPlaintextIsWrittenAgainOnce() throws Exception {
+        putSmall(20);
+        packLater();
+        ExtentId old = allSlices().getFirst().extent();
+        long end = old.birthMillis() + 1;
+        group.given()
+                .document(
+                        ValueNames.PLAINTEXT_TRACES,
+                        new PlaintextTraces(PlaintextTraces.Stage.REFERENCES, end, end, 0, Set.of()).encode());
+
+        time.advance(Duration.ofMinutes(1));
+        packLater();
+        List<ExtentSlice> moved = allSlices();
+        assertThat(moved)
+                .allMatch(slice -> slice.packing() != null && !slice.extent().equals(old));
+
+        packLater();
+        assertThat(allSlices()).isEqualTo(moved);
     }
 
     @Test
