@@ -20,6 +20,7 @@ import io.coffer.dataserver.disk.Region;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
 import io.coffer.dataserver.format.DataserverLimits;
+import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.format.IndexCounters;
 import io.coffer.dataserver.format.SegmentEntry;
 import io.coffer.dataserver.index.ChunkIndex;
@@ -142,6 +143,10 @@ public final class ChunkDisk implements AutoCloseable {
 
     private void marksDurable(Region region) {
         indexWriter.submit(new IndexChange.MarksSettled(region));
+    }
+
+    public DiskIdentity identity() {
+        return disk.identity();
     }
 
     public DiskId id() {

@@ -10,6 +10,7 @@ import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
 import io.coffer.common.chunk.ReadHint;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.hardware.HostHardware;
@@ -20,10 +21,12 @@ import io.coffer.common.trace.Work;
 import io.coffer.dataserver.disk.BackupFiles;
 import io.coffer.dataserver.disk.HangWatch;
 import io.coffer.dataserver.format.ChunkKey;
+import io.coffer.dataserver.format.DiskIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -379,6 +382,18 @@ public final class LocalChunkStore implements OwnChunks {
             statuses.add(statuses.isEmpty() ? disk.status().withRepair(repair.get()) : disk.status());
         }
         return List.copyOf(statuses);
+    }
+
+    /** The paths of the disks that have not failed. It waits for no disk. */
+    public Map<DiskIdentity, String> workingDisks() {
+        Map<DiskIdentity, String> paths = new HashMap<>();
+        for (ChunkDisk disk : disks.values()) {
+            DiskStatus status = disk.status();
+            if (status.state() != Disk.State.FAILED) {
+                paths.put(disk.identity(), status.path());
+            }
+        }
+        return paths;
     }
 
     /** From now on, {@link #disks} also tells how far this node's repair is. */

@@ -127,6 +127,26 @@ public final class Sysfs {
                 .findFirst();
     }
 
+    /** The serial numbers of all drives under a directory. */
+    List<String> serialsUnder(String directory) {
+        return membersUnder(directory)
+                .map(block -> describe(block).serial())
+                .filter(serial -> !serial.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /** The device number of the file system under a directory; empty if it is unknown. */
+    String fileSystemUnder(String directory) {
+        List<String> mount = mount(directory);
+        return mount.isEmpty() ? "" : mount.get(2);
+    }
+
+    /** A text that is equal in all processes and containers of one running kernel; empty if it is unknown. */
+    String machine() {
+        return text(root.resolve("proc/sys/kernel/random/boot_id"));
+    }
+
     /** The device of a partition, or the device itself. */
     private static Path whole(Path block) {
         Path real = real(block);

@@ -29,6 +29,7 @@ import io.coffer.dataserver.rpc.ChunkServer;
 import io.coffer.dataserver.rpc.ChunkServerOptions;
 import io.coffer.deploy.config.DataserverConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.hardware.OwnDrives;
 import io.coffer.deploy.observe.OwnProcess;
 import io.coffer.deploy.observe.ShownSettings;
 import io.coffer.deploy.observe.TraceSender;
@@ -145,6 +146,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             Relay relay = new RelayClient(self.id(), node.connector(), map, node.mapChanged());
             Peers peers = new Peers(self.id(), self.label(), relay);
             Processes.serve(peers, new OwnProcess(config, context.metrics()));
+            OwnDrives.serve(peers, config.node(), data.chunkStore()::workingDisks);
             NodeSettings.serve(peers, () -> ShownSettings.report("dataserver", config, config.given(), _ -> ""));
             resources.add(relay.listen(context.scheduler(), peers));
             context.metrics().observe(server);

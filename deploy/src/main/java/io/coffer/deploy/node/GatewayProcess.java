@@ -18,6 +18,7 @@ import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.GatewayConfig;
 import io.coffer.deploy.config.Listen;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.hardware.OwnDrives;
 import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.DeclaredStart;
@@ -136,6 +137,7 @@ public final class GatewayProcess implements RoleProcess {
                                             .or(() -> local.catchUp().pending(metadata)),
                             () -> true));
             role.gateway().health().watchContact(() -> lostContact(heartbeats.silence()));
+            OwnDrives.serve(role.gateway().peers(), config.node(), Map::of);
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));

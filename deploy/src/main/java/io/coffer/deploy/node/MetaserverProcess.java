@@ -32,6 +32,7 @@ import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.hardware.OwnDrives;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.DefaultPolicy;
 import io.coffer.deploy.role.Endpoints;
@@ -143,6 +144,7 @@ public final class MetaserverProcess implements RoleProcess {
                     node.node(reachedAt, raft), node.keys(), gateway.gateway().accounts(), random);
             resources.add(context.scheduler().start(hostKey.begin()));
             resources.add(context.scheduler().start(new ClusterKeyFile(node.keys()).job(key)));
+            OwnDrives.serve(gateway.gateway().peers(), config.node(), Map::of);
             MetaserverRole role = new MetaserverRole(context, meta, map);
             role.startJobs(
                     stores,

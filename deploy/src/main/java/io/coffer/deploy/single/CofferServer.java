@@ -17,6 +17,7 @@ import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.hardware.OwnDrives;
 import io.coffer.deploy.observe.QuietLog;
 import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.ConfiguredDisks;
@@ -211,6 +212,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 replaceLostKeys(gateway);
             }
             context.metrics().observeMap(gateway::map);
+            OwnDrives.serve(gateway.gateway().peers(), data.chunkStore()::workingDisks);
             dataserver.startJobs(
                     data,
                     stores,

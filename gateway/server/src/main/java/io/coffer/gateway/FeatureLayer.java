@@ -31,6 +31,8 @@ import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import io.coffer.gateway.feature.health.fitness.TargetSurvey;
+import io.coffer.gateway.feature.health.secrecy.DriveReport;
+import io.coffer.gateway.feature.health.secrecy.Secrecy;
 import io.coffer.gateway.feature.health.window.WindowWatch;
 import io.coffer.gateway.feature.history.MetricHistory;
 import io.coffer.gateway.feature.history.Sample;
@@ -245,11 +247,21 @@ final class FeatureLayer implements Measured {
 
         Subscriptions subscriptions = new Subscriptions(store.bucketService, store.documents);
         Residency residency = new Residency(metadata, store.maps, subscriptions);
+        HardwareInventory hardware = new HardwareInventory(metadata, parts.stores());
+        Secrecy secrecy = new Secrecy(new Secrecy.Parts(
+                metadata,
+                store.keys,
+                store.rewrites::encryptionProgress,
+                node -> DriveReport.ask(inspection.peers(), node),
+                hardware::serials,
+                clock));
+        jobs.add(at -> secrecy.job(at.share()));
         health = measured(new ClusterHealth(new ClusterHealth.Parts(
                 metadata,
                 store.protections,
                 store::disksOf,
-                new HardwareInventory(metadata, parts.stores()),
+                hardware,
+                secrecy,
                 store.protections.configured(),
                 parts.copied(),
                 backups,

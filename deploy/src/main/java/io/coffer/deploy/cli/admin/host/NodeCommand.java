@@ -7,6 +7,7 @@ import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.HostNames;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.cli.admin.shared.Table;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -315,6 +316,38 @@ public final class NodeCommand {
         @Command(name = "undrain", description = "Cancel a drain, and return the disk to service.")
         int undrain(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
             return tell("POST", "disks", disk, "undrain");
+        }
+
+        @Command(
+                name = "returnable",
+                description =
+                        "Tell whether a failed or removed drive can be sent back unerased. It exits with 0 for yes, 3 for no and 4 for unknown.")
+        int returnable(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                JsonNode verdict = client.get("disks", disk, "returnable");
+                String answer = verdict.path("answer").asString();
+                if (admin.printsJson()) {
+                    admin.print(verdict);
+                } else {
+                    String serials = Table.text("serials", verdict.path("serials"));
+                    String drive = verdict.path("disk").asString().isEmpty()
+                            ? disk
+                            : verdict.path("disk").asString()
+                                    + (verdict.path("serials").isEmpty() ? "" : " (serial number " + serials + ")");
+                    admin.print(
+                            switch (answer) {
+                                case "YES" -> "Yes, " + drive + " can be sent back.";
+                                case "NO" -> "No, do not send " + drive + " back.";
+                                default -> "It is unknown whether " + drive + " can be sent back.";
+                            });
+                    verdict.path("explanation").forEach(sentence -> admin.print(sentence.asString()));
+                }
+                return switch (answer) {
+                    case "YES" -> 0;
+                    case "NO" -> 3;
+                    default -> 4;
+                };
+            }
         }
 
         @Command(name = "lost", description = "Declare a disk permanently lost, so that a new disk can take its path.")

@@ -55,6 +55,9 @@ final class HealthText {
         lines.put(
                 "last backup", status.path("lastBackup").asString("").isEmpty() ? "none" : text(status, "lastBackup"));
         diskBackup(lines, status.path("diskBackup"));
+        if (status.has("encryption")) {
+            lines.put("encryption", text(status.path("encryption"), "summary"));
+        }
         lines.put("release", text(status, "version"));
         if (!status.path("ready").asBoolean()) {
             lines.put("not ready", text(status, "notReady"));

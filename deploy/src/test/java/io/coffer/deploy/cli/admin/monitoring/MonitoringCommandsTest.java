@@ -15,6 +15,7 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
     void theStatusBeginsWithItsSummaryAndFoldsTheConsequences() {
         answers.put("GET /v1/status", """
                 {"summary":"The host h is down. Reads work.","redundancy":"DEGRADED","version":"1.2.3","ready":true,
+                 "encryption":{"summary":"every object is encrypted with the built-in key"},
                  "hosts":3,"hostsDown":1,"nodes":9,"nodesDown":3,"healthyDisks":6,"tolerance":[{"present":4}],
                  "capacity":{"totalBytes":900,"freeBytes":600,"usableBytes":200,"dataBytes":10,"otherBytes":190,"unknownBytes":100},
                  "causes":[{"kind":"HOST_DOWN","severity":"WARNING","subject":"h","since":"noon","problem":"The host h is down.",
@@ -30,6 +31,7 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
                 used space   10 B of data, 190 B of other files and reserves, 100 B on silent nodes
                 free space   600 B of 900 B, for 200 B of objects
                 last backup  none
+                encryption   every object is encrypted with the built-in key
                 release      1.2.3
 
                 WARNING HOST_DOWN: h, since noon

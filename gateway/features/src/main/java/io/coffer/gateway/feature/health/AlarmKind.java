@@ -164,6 +164,8 @@ public enum AlarmKind {
     JOB_FAILING(Severity.WARNING),
     /** The oldest work of a job is [overdue](docs/reference/jobs.md#late-work) by an hour or more. */
     JOB_LATE(Severity.WARNING),
+    /** The [encryption of old objects](docs/reference/encryption-status.md#the-status) is paused, or cannot encrypt some of them. */
+    ENCRYPTION_STALLED(Severity.WARNING),
     /** The [upgrade](docs/operate/upgrade.md#finish-the-upgrade) is not finished. */
     UPGRADE_UNFINISHED(Severity.WARNING),
     /**

@@ -32,6 +32,8 @@ import io.coffer.common.repair.StandInBacklog;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
+import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
+import io.coffer.gateway.feature.health.secrecy.Secrecy;
 import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.feature.history.MetricHistory;
 import io.coffer.gateway.store.metadata.GroupRotation;
@@ -80,6 +82,7 @@ public final class ClusterHealth implements Measured {
             StandInBacklog standIns,
             long eventsSetAside,
             @Nullable WaitingLock overdueLock,
+            EncryptionStatus encryption,
             long millis) {}
 
     /**
@@ -94,6 +97,7 @@ public final class ClusterHealth implements Measured {
             Protections protections,
             Function<NodeId, Optional<List<DiskStatus>>> disks,
             HardwareInventory hardware,
+            Secrecy secrecy,
             String policy,
             BooleanSupplier copied,
             BackupJobs backups,
@@ -132,6 +136,8 @@ public final class ClusterHealth implements Measured {
         metrics.onScrape(now -> {
             Surveyed last = latest;
             HealthMetrics.fill(now, last == null ? null : last.verdict(), last == null ? null : last.capacity());
+            GroupAnswers answers = last == null || last.capacity() == null ? null : groupAnswers;
+            EncryptionStatus.measure(now, answers == null ? null : answers.encryption());
             if (last != null && last.capacity() != null) {
                 HealthMetrics.fillClasses(now, last.capacity(), last.classes());
             }
@@ -215,6 +221,8 @@ public final class ClusterHealth implements Measured {
                     RepairSurvey.standIns(metadata, map, silent),
                     eventsSetAside(answering),
                     WaitingLock.overdue(metadata, answering),
+                    parts.secrecy()
+                            .status(map, answering.size() == map.bucketGroups().size()),
                     now);
             groupAnswers = answers;
         }
@@ -258,6 +266,7 @@ public final class ClusterHealth implements Measured {
                 TierLocks.stored(metadata).read().value().values(),
                 groups.overdueLock(),
                 groups.eventsSetAside(),
+                groups.encryption(),
                 dataservers.withChecks(jobs.reports(map), map, now),
                 parts.certificates().all(map),
                 Capacity.of(
@@ -319,6 +328,10 @@ public final class ClusterHealth implements Measured {
         return parts.isCluster().getAsBoolean()
                 ? DiskBackupHealth.read(parts.diskBackups(), parts.clock().millis())
                 : DiskBackupHealth.UNAVAILABLE;
+    }
+
+    public Secrecy secrecy() {
+        return parts.secrecy();
     }
 
     public HardwareInventory hardware() {

@@ -17,6 +17,7 @@ import io.coffer.gateway.access.safeguard.Weakenings;
 import io.coffer.gateway.feature.durability.SharedDevices;
 import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
+import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
 import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
@@ -65,6 +66,7 @@ public record Findings(
         Collection<TierLocks> tierLocks,
         @Nullable WaitingLock overdueLock,
         long eventsSetAside,
+        EncryptionStatus encryption,
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
         Capacity capacity,

@@ -65,6 +65,15 @@ public final class HardwareInventory {
         return reports;
     }
 
+    /** The stored serial numbers of the disks on the map. It asks no node. */
+    public Map<DiskId, String> serials(ClusterMap map) throws RequestException {
+        Map<DiskId, String> serials = new HashMap<>();
+        survey(map, _ -> false)
+                .values()
+                .forEach(report -> report.disks().forEach((disk, drive) -> serials.put(disk, drive.serial())));
+        return serials;
+    }
+
     private Map<NodeId, HardwareReport> ask(ClusterMap map, Predicate<NodeId> asked) {
         Map<NodeId, CompletableFuture<HardwareReport>> answers = new HashMap<>();
         for (Node node : map.nodes().values()) {

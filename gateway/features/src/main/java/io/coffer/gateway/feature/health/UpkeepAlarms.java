@@ -13,6 +13,7 @@ import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.split.OutgrownGroups;
+import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.residency.Exit;
@@ -43,6 +44,7 @@ final class UpkeepAlarms {
         found.tierLosses().forEach(rules::tier);
         rules.exits();
         rules.events();
+        rules.encryption();
         found.quotasAtSoftLevel().forEach(rules::quota);
         found.outgrownBuckets().forEach(rules::outgrown);
         found.certificates().forEach(rules::certificate);
@@ -139,6 +141,22 @@ final class UpkeepAlarms {
                             "Targets have always refused " + count(found.eventsSetAside(), "event")
                                     + ", which the store has set aside.",
                             "Find the targets with 'coffer admin event backlog', correct their consumers, and resend or discard the events."));
+        }
+    }
+
+    private void encryption() {
+        EncryptionStatus status = found.encryption();
+        String problem = status.figures().problem();
+        if (status.paused()) {
+            alarms.add(AlarmKind.ENCRYPTION_STALLED.of(
+                    JobKind.ENCRYPTION.label(),
+                    "Old objects stay unencrypted, because the job is paused.",
+                    "Resume the job."));
+        } else if (!problem.isEmpty()) {
+            alarms.add(AlarmKind.ENCRYPTION_STALLED.of(
+                    JobKind.ENCRYPTION.label(),
+                    "Some old objects stay unencrypted. " + Wording.sentence("the last step failed: " + problem),
+                    "Remove the cause. The job is retried automatically."));
         }
     }
 

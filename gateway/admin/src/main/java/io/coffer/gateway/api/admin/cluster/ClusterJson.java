@@ -126,5 +126,6 @@ final class ClusterJson {
             CapacityReport capacity,
             int hosts,
             @Meaning("The hosts on which no node is up.") int hostsDown,
-            DiskBackupReport diskBackup) {}
+            DiskBackupReport diskBackup,
+            EncryptionReport encryption) {}
 }

@@ -116,7 +116,14 @@ final class ClusterOperations {
                 CapacityReport.of(found),
                 hosts.size(),
                 count(hosts, host -> host.nodes().stream().noneMatch(node -> node.state() == Node.State.UP)),
-                DiskBackupReport.of(found));
+                DiskBackupReport.of(found),
+                EncryptionReport.of(found.encryption()));
+    }
+
+    EncryptionReport encryption(AdminRequest request) throws RefusedException, RequestException {
+        ClusterMap map = metadata.clusterMap();
+        return EncryptionReport.of(
+                health.secrecy().status(map, metadata.silent(map.bucketGroups()).isEmpty()));
     }
 
     private static <T> int count(Collection<T> values, java.util.function.Predicate<T> which) {

@@ -70,6 +70,12 @@ public final class ClusterRoutes {
         return List.of(
                 route("GetStatus", "GET status", READ_ONLY, "Shows the state of the cluster.")
                         .answers(ClusterJson.Status.class, cluster::status),
+                route(
+                                "GetEncryption",
+                                "GET encryption",
+                                READ_ONLY,
+                                "Shows what is encrypted, and which drives may hold plaintext or the key.")
+                        .answers(EncryptionReport.class, cluster::encryption),
                 route("ListVolumes", "GET volumes", READ_ONLY, "Lists the volumes and their disks.")
                         .lists(ClusterJson.ListedVolume.class, cluster::listVolumes),
                 route(

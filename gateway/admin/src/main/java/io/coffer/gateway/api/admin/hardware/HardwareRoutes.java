@@ -50,6 +50,7 @@ public final class HardwareRoutes {
                         nodes(metadata, new MetaserverOperations(metadata, metaservers)),
                         tokens(tokens),
                         disks(disks, new OrphanOperations(metadata, names)),
+                        List.of(ReturnRoute.of(health.secrecy())),
                         DrainRoutes.of(
                                 new DrainOperations(metadata, drains, names),
                                 new MaintenanceOperations(metadata, maintenance)),

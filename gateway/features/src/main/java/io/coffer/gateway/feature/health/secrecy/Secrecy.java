@@ -1,0 +1,205 @@
+package io.coffer.gateway.feature.health.secrecy;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.JobStore;
+import io.coffer.common.metadata.Changes;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.reclaim.PlaintextTraces;
+import io.coffer.common.metadata.rewrite.EncryptionProgress;
+import io.coffer.common.metadata.value.KeyCustody;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.WorkAssignment;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The only source of statements on what is encrypted, and on what a drive would give away. Thread-safe. */
+public final class Secrecy {
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /** The job looks this often for a changed set of disks and nodes, because a drive may fail soon after it was added. */
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+
+    private final Parts parts;
+    private final MetadataService metadata;
+    private final DriveHistory history;
+
+    /** The disks and nodes at the last round. Used by the job's thread. */
+    private Set<Object> recorded = Set.of();
+
+    private volatile boolean isIncomplete;
+
+    private long recordedMillis;
+
+    /** Asks the bucket groups how far old objects are encrypted. */
+    @FunctionalInterface
+    public interface ProgressSource {
+        EncryptionProgress ask() throws RequestException;
+    }
+
+    /** Reads the stored serial numbers of the disks on a map. */
+    @FunctionalInterface
+    public interface Serials {
+        Map<DiskId, String> of(ClusterMap map) throws RequestException;
+    }
+
+    /** @param reports asks a node for its drives; empty if it does not answer */
+    public record Parts(
+            MetadataService metadata,
+            KeyStore keys,
+            ProgressSource progress,
+            Function<NodeId, Optional<DriveReport>> reports,
+            Serials serials,
+            InstantSource clock) {}
+
+    public Secrecy(Parts parts) {
+        this.parts = parts;
+        this.metadata = parts.metadata();
+        this.history = new DriveHistory(metadata, parts.reports());
+    }
+
+    public Job job(WorkAssignment.Source share) {
+        return Job.every(JobKind.DRIVE_HISTORY, BETWEEN_LOOKS, () -> {
+                    if (share.get().test(0)) {
+                        recordIfDue();
+                    }
+                })
+                .firstAfter(Duration.ofSeconds(1))
+                .watching(Changes.Kind.SETTINGS)
+                .awakeWhile(() -> isIncomplete)
+                .abandonedAfter(Duration.ZERO);
+    }
+
+    private void recordIfDue() throws RefusedException, RequestException {
+        ClusterMap map = metadata.clusterMap();
+        Set<Object> present = new HashSet<>(map.nodes().values());
+        map.disks().values().forEach(disk -> present.add(List.of(disk.id(), disk.state())));
+        long now = parts.clock().millis();
+        if (isIncomplete || !present.equals(recorded) || Math.abs(now - recordedMillis) >= INTERVAL.toMillis()) {
+            isIncomplete = !record();
+            recorded = present;
+            recordedMillis = now;
+        }
+    }
+
+    /** Brings the records of the drives up to date. Returns false if a node or a bucket group has not answered. */
+    public boolean record() throws RefusedException, RequestException {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+            return true;
+        }
+        ClusterMap map = metadata.clusterMap();
+        Plaintext plaintext = plaintext(map);
+        return plaintext != null
+                && history.record(
+                        map, plaintext, parts.serials().of(map), parts.clock().millis());
+    }
+
+    private @Nullable Plaintext plaintext(ClusterMap map) throws RequestException {
+        return plaintext(metadata.silent(map.bucketGroups()).isEmpty());
+    }
+
+    /** Null if a bucket group does not answer. The traces are read first, so they are never ahead of the progress. */
+    private @Nullable Plaintext plaintext(boolean groupsAnswer) throws RequestException {
+        if (!groupsAnswer) {
+            return null;
+        }
+        PlaintextTraces traces = PlaintextTraces.in(metadata).read().value();
+        try {
+            return new Plaintext(parts.progress().ask(), traces);
+        } catch (RequestException _) {
+            return null;
+        }
+    }
+
+    /** @param groupsAnswer false if a bucket group is known to be silent, which is then not waited for */
+    public EncryptionStatus status(ClusterMap map, boolean groupsAnswer) throws RequestException {
+        Plaintext plaintext = plaintext(groupsAnswer);
+        KeyCustody custody = KeyCustody.in(metadata).read().value();
+        List<String> plaintextDrives = new ArrayList<>();
+        List<String> keyDrives = new ArrayList<>();
+        boolean isSingle = false;
+        for (Node node : map.nodes().values()) {
+            isSingle |= node.name().isEmpty();
+            for (DriveUse use : history.of(map, node)) {
+                boolean isData = !use.disk().isEmpty();
+                if (!DriveHistory.isPresent(map, node, use) || (!isData && node.role() != Node.Role.METASERVER)) {
+                    continue;
+                }
+                if (plaintext == null ? use.plaintext() : plaintext.mayBeOn(use)) {
+                    plaintextDrives.add(use.label());
+                }
+                if (isData
+                        && (node.name().isEmpty()
+                                ? custody.of(DiskId.parse(use.disk())).hadWholeKey()
+                                : use.keys() == DriveUse.HeldKeys.CLUSTER)) {
+                    keyDrives.add(use.label());
+                }
+            }
+        }
+        boolean converts = plaintext != null && plaintext.progress().state() == EncryptionProgress.State.RUNNING;
+        return new EncryptionStatus(
+                plaintext == null ? null : plaintext.progress(),
+                converts && new JobStore<>(metadata).paused().contains(JobKind.ENCRYPTION.label()),
+                key(),
+                plaintext == null ? PlaintextTraces.Stage.OBJECTS : plaintext.stage(),
+                plaintext == null || plaintext.spreads()
+                        ? 0
+                        : plaintext.traces().goneMillis(),
+                plaintextDrives.stream().sorted().toList(),
+                keyDrives.stream().sorted().toList(),
+                custody.isShared(),
+                keyDrives.isEmpty() ? "" : keyReason(isSingle, custody));
+    }
+
+    private EncryptionStatus.Key key() throws RequestException {
+        KeyStore keys = parts.keys();
+        if (!keys.hasGivenKey()) {
+            return keys.hasRootKey() ? EncryptionStatus.Key.BUILT_IN : EncryptionStatus.Key.UNKNOWN;
+        }
+        return keys.keys().stream().anyMatch(keys::needsRewrap)
+                ? EncryptionStatus.Key.CHANGING
+                : EncryptionStatus.Key.OPERATOR;
+    }
+
+    private static String keyReason(boolean isSingle, KeyCustody custody) {
+        if (!isSingle) {
+            return "the directory of a gateway or metaserver is or was on the same drive: give the data their own drives";
+        }
+        if (custody.isShared()) {
+            return "the key was stored whole before it was shared: replace such a drive, or drain and erase it and add it again";
+        }
+        return custody.whyWhole().isEmpty()
+                ? "it is shared among the drives only after the upgrade is finished"
+                : custody.whyWhole();
+    }
+
+    /** @param name the id, path or serial number of a present or former disk, or the serial number of a system disk */
+    public DriveVerdict verdict(String name) throws AmbiguousDriveException, RefusedException, RequestException {
+        ClusterMap map = metadata.clusterMap();
+        Map<DiskId, String> serials = parts.serials().of(map);
+        List<DriveUse> uses = history.all(map).stream()
+                .map(use -> DriveHistory.withSerial(use, serials))
+                .toList();
+        return new DriveJudgement(
+                        map,
+                        uses,
+                        plaintext(map),
+                        KeyCustody.in(metadata).read().value())
+                .of(name);
+    }
+}
