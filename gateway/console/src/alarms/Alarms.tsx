@@ -40,6 +40,7 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   CLASS_UNUSED: { label: t.open.protection, path: "/protection" },
   DISK_BACKUP_STALLED: BACKUPS,
   DISK_BACKUP_UNVERIFIED: BACKUPS,
+  ENCRYPTION_STALLED: JOBS,
   EVENTS_SET_ASIDE: EVENTS,
   LOCKED_VERSIONS_EXPOSED: TIERS,
   NO_BACKUP: BACKUPS,

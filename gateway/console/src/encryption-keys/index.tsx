@@ -14,6 +14,7 @@ import { common } from "../ui/texts";
 import type { Tone } from "../ui/values";
 import { Warning } from "../ui/Warning";
 import { actionsOf, ChangeKey, CreateKey, type Key, nameOf } from "./dialogs";
+import { EncryptionStatus } from "./Status";
 import { t } from "./texts";
 
 const LIVE = { refetchInterval: 5000 };
@@ -45,6 +46,7 @@ export default function EncryptionKeys() {
         const stopped = rewrapOf(key, "stopped");
         return stopped && <Warning key={key.keyId}>{t.stopped(nameOf(key), stopped.reason)}</Warning>;
       })}
+      <EncryptionStatus />
       <DataTable<Key>
         label={t.title}
         rows={rowsOf(keys, () => items)}

@@ -14,6 +14,7 @@ import { DataEffect, useLoss } from "./loss";
 import { Drain, DrainProgress } from "./outOfService";
 import type { PanelProps } from "./Panel";
 import { Action, ConditionBadge, panelOfHost, spaceFacts } from "./parts";
+import { Returnable } from "./Returnable";
 import { t } from "./texts";
 
 function EffectOfLoss({ node, disk }: { node: Node; disk: Disk }) {
@@ -52,6 +53,7 @@ export function DiskDetails({ disk, node, host, inventory, open, leave }: PanelP
       />
       {advice && <Text size="sm">{advice}</Text>}
       <DriveOfDisk disk={disk} node={node} />
+      {!disk.placeholder && <Returnable disk={disk} />}
       <DrainProgress disks={[disk]} />
       {inUse && node.draining && <Text size="sm">{t.drainedWithNode}</Text>}
       {inUse && !node.draining && (

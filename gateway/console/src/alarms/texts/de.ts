@@ -131,6 +131,7 @@ export const de: typeof en = {
     CERTIFICATE_EXPIRING: "Zertifikat läuft bald ab",
     JOB_LATE: "Job im Verzug",
     JOB_FAILING: "Job schlägt fehl",
+    ENCRYPTION_STALLED: "Verschlüsselung alter Objekte stockt",
     UPGRADE_UNFINISHED: "Upgrade nicht abgeschlossen",
   },
   open: {

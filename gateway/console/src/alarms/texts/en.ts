@@ -123,6 +123,7 @@ export const en = {
     CERTIFICATE_EXPIRING: "Certificate expires soon",
     JOB_LATE: "Job late",
     JOB_FAILING: "Job failing",
+    ENCRYPTION_STALLED: "Encryption of old objects stalled",
     UPGRADE_UNFINISHED: "Upgrade unfinished",
   },
   open: {

@@ -121,6 +121,7 @@ export const ko: typeof en = {
     CERTIFICATE_EXPIRING: "인증서 곧 만료",
     JOB_LATE: "작업 지연",
     JOB_FAILING: "작업 실패",
+    ENCRYPTION_STALLED: "이전 객체 암호화 중단됨",
     UPGRADE_UNFINISHED: "업그레이드 미완료",
   },
   open: {

@@ -1,6 +1,29 @@
 import type { en } from "./en";
 
 export const de: typeof en = {
+  status: {
+    objects: "Objekte",
+    coverage: {
+      ENCRYPTED: "Alle verschlüsselt",
+      CONVERTING: "Alte Objekte werden verschlüsselt",
+      UPGRADE_UNFINISHED: "Wartet auf den Abschluss des Upgrades",
+      UNKNOWN: "Unbekannt",
+    },
+    progress: "Fortschritt",
+    done: (done, total) => `${done} von ${total}`,
+    key: "Verschlüsselungsschlüssel",
+    keys: {
+      BUILT_IN: "Der eingebaute Schlüssel",
+      OPERATOR: "Ihr eigener Schlüssel",
+      CHANGING: "Wechsel zu Ihrem eigenen Schlüssel",
+    },
+    inTiers: "Unverschlüsselt in Tiers",
+    plaintextDrives: "Gelöschter Klartext kann liegen auf",
+    newDrives: "Neue Laufwerke",
+    reached: "Klartext kann sie noch erreichen",
+    spared: "Sie erhalten keinen Klartext",
+    keyDrives: "Der eingebaute Schlüssel kann liegen auf",
+  },
   title: "Hauptschlüssel",
   about:
     "Diese Schlüssel verschlüsseln gespeicherte Objekte und verlassen den Speicher nie. Ein Bucket wählt seinen Schlüssel in seinen Einstellungen.",

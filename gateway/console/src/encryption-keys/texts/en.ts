@@ -1,4 +1,23 @@
 export const en = {
+  status: {
+    objects: "Objects",
+    coverage: {
+      ENCRYPTED: "All encrypted",
+      CONVERTING: "Old objects are being encrypted",
+      UPGRADE_UNFINISHED: "Waiting for the end of the upgrade",
+      UNKNOWN: "Unknown",
+    },
+    progress: "Progress",
+    done: (done: string, total: string) => `${done} of ${total}`,
+    key: "Encryption key",
+    keys: { BUILT_IN: "The built-in key", OPERATOR: "Your own key", CHANGING: "Changing to your own key" },
+    inTiers: "Unencrypted in tiers",
+    plaintextDrives: "Deleted plaintext may lie on",
+    newDrives: "New drives",
+    reached: "Plaintext can still reach them",
+    spared: "They get no plaintext",
+    keyDrives: "The built-in key may lie on",
+  },
   title: "Master keys",
   about: "These keys encrypt stored objects, and never leave the store. A bucket chooses its key in its settings.",
   none: "No master keys",

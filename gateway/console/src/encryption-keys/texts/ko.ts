@@ -1,6 +1,25 @@
 import type { en } from "./en";
 
 export const ko: typeof en = {
+  status: {
+    objects: "객체",
+    coverage: {
+      ENCRYPTED: "모두 암호화됨",
+      CONVERTING: "이전 객체 암호화 중",
+      UPGRADE_UNFINISHED: "업그레이드 완료 대기 중",
+      UNKNOWN: "알 수 없음",
+    },
+    progress: "진행률",
+    done: (done, total) => `${total} 중 ${done}`,
+    key: "암호화 키",
+    keys: { BUILT_IN: "내장 키", OPERATOR: "자체 키", CHANGING: "자체 키로 전환 중" },
+    inTiers: "계층의 암호화되지 않은 데이터",
+    plaintextDrives: "삭제된 평문이 남아 있을 수 있는 드라이브",
+    newDrives: "새 드라이브",
+    reached: "아직 평문이 기록될 수 있음",
+    spared: "평문이 기록되지 않음",
+    keyDrives: "내장 키가 있을 수 있는 드라이브",
+  },
   title: "마스터 키",
   about: "이 키는 저장된 객체를 암호화하며 저장소 밖으로 나가지 않습니다. 버킷은 설정에서 키를 선택합니다.",
   none: "마스터 키 없음",

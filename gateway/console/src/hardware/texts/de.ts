@@ -2,6 +2,36 @@ import { count, plural } from "../../language/format";
 import type { en } from "./en";
 
 export const de: typeof en = {
+  returnable: {
+    title: "Rücksendung möglich",
+    answers: {
+      YES: "Ja",
+      NO: "Nein",
+      UNKNOWN: "Unbekannt",
+    },
+    objections: {
+      NEEDED: "Einige Volumes sind ohne sie nicht lesbar.",
+      IN_USE: "Sie ist noch in Gebrauch.",
+      PLAINTEXT: "Auf ihr kann Klartext einer früheren Version liegen.",
+      CLUSTER_KEY: "Sie enthielt den eingebauten Schlüssel.",
+      NODE_KEY: "Sie enthielt den privaten Schlüssel eines Dataservers.",
+      SHARES: "Zusammen mit einem anderen ausgefallenen oder entfernten Laufwerk ergibt sie den eingebauten Schlüssel.",
+      NO_RECORD: "Der Speicher hat keine Aufzeichnung über sie.",
+      EARLIER_USE: "Sie ist nur sicher, wenn sie vor dem erneuten Hinzufügen gelöscht wurde.",
+      UNCHECKED: "Auf ihrem Laufwerk können die Schlüssel eines Knotens gelegen haben.",
+      NO_ANSWER: "Eine Metadatengruppe antwortet nicht.",
+    },
+    reveals: {
+      CIPHERTEXT: "Sie verrät keine Namen oder Tags von Objekten.",
+      METADATA: "Sie verrät Namen, Tags und andere Metadaten.",
+    },
+    remedies: {
+      KEEP: "Bewahren Sie sie unverändert auf.",
+      DRAIN: "Leeren Sie sie zuerst.",
+      ERASE: "Löschen Sie sie mit coffer disk erase.",
+      DESTROY: "Vernichten Sie sie, falls coffer disk erase sie nicht mehr löschen kann.",
+    },
+  },
   hardware: "Hardware",
   summary: (hosts: number, disks: number, data: string, free: string, total: string) =>
     `${plural(hosts, "Host", "Hosts")} · ${plural(disks, "Platte", "Platten")} · ${data} Daten · ${free} von ${total} frei`,

@@ -1,6 +1,36 @@
 import { count, plural } from "../../language/format";
 
 export const en = {
+  returnable: {
+    title: "Can be sent back",
+    answers: {
+      YES: "Yes",
+      NO: "No",
+      UNKNOWN: "Unknown",
+    },
+    objections: {
+      NEEDED: "Some volumes cannot be read without it.",
+      IN_USE: "It is still in use.",
+      PLAINTEXT: "Plaintext of an earlier release may lie on it.",
+      CLUSTER_KEY: "It has held the built-in key.",
+      NODE_KEY: "It has held the private key of a dataserver.",
+      SHARES: "Together with another failed or removed drive, it opens the built-in key.",
+      NO_RECORD: "The store has no record of it.",
+      EARLIER_USE: "It is safe only if it was erased before it was added again.",
+      UNCHECKED: "It may have shared its drive with the keys of a node.",
+      NO_ANSWER: "A metadata group does not answer.",
+    },
+    reveals: {
+      CIPHERTEXT: "It reveals no names or tags of objects.",
+      METADATA: "It reveals names, tags and other metadata.",
+    },
+    remedies: {
+      KEEP: "Keep it unchanged.",
+      DRAIN: "Drain it first.",
+      ERASE: "Erase it with coffer disk erase.",
+      DESTROY: "Destroy it, unless coffer disk erase can still erase it.",
+    },
+  },
   hardware: "Hardware",
   summary: (hosts: number, disks: number, data: string, free: string, total: string) =>
     `${plural(hosts, "host", "hosts")} · ${plural(disks, "disk", "disks")} · ${data} of data · ${free} of ${total} free`,

@@ -2,6 +2,36 @@ import { count } from "../../language/format";
 import type { en } from "./en";
 
 export const ko: typeof en = {
+  returnable: {
+    title: "반송 가능 여부",
+    answers: {
+      YES: "예",
+      NO: "아니요",
+      UNKNOWN: "알 수 없음",
+    },
+    objections: {
+      NEEDED: "이 디스크가 없으면 일부 볼륨을 읽을 수 없습니다.",
+      IN_USE: "아직 사용 중입니다.",
+      PLAINTEXT: "이전 릴리스의 평문이 남아 있을 수 있습니다.",
+      CLUSTER_KEY: "내장 키가 저장된 적이 있습니다.",
+      NODE_KEY: "데이터 서버의 개인 키가 저장된 적이 있습니다.",
+      SHARES: "고장 났거나 제거된 다른 드라이브와 합치면 내장 키를 얻을 수 있습니다.",
+      NO_RECORD: "저장소에 이 디스크의 기록이 없습니다.",
+      EARLIER_USE: "다시 추가하기 전에 완전히 지운 경우에만 안전합니다.",
+      UNCHECKED: "노드의 키와 같은 드라이브를 사용했을 수 있습니다.",
+      NO_ANSWER: "메타데이터 그룹이 응답하지 않습니다.",
+    },
+    reveals: {
+      CIPHERTEXT: "객체의 이름이나 태그는 드러나지 않습니다.",
+      METADATA: "이름, 태그 및 기타 메타데이터가 드러납니다.",
+    },
+    remedies: {
+      KEEP: "변경하지 말고 보관하세요.",
+      DRAIN: "먼저 비우세요.",
+      ERASE: "coffer disk erase로 지우세요.",
+      DESTROY: "coffer disk erase로 지울 수 없으면 파기하세요.",
+    },
+  },
   hardware: "하드웨어",
   summary: (hosts: number, disks: number, data: string, free: string, total: string) =>
     `호스트 ${count(hosts)}대 · 디스크 ${count(disks)}개 · 데이터 ${data} · ${total} 중 ${free} 여유`,
