@@ -152,13 +152,13 @@ class RequestCostsIT {
         }
         check(
                 "rename",
-                new Cost(9, 1, 0, 900),
+                new Cost(1, 1, 0, 100),
                 i -> s3.renameObject(
                         rename -> rename.bucket(BUCKET).renameSource("copy" + i).key("renamed" + i)));
         RequestBody line = body(100);
         check(
                 "append",
-                new Cost(9, 1, 0, 900),
+                new Cost(2, 1, 0, 140),
                 i -> s3.putObject(
                         put -> put.bucket(BUCKET).key("renamed" + i).writeOffsetBytes(SplitStore.EXTENT_LIMIT / 2L),
                         line));
