@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -547,7 +548,8 @@ class OtherStoresIT {
         List<String> remotely = root.request("GET", "/" + bucket).send().elements("Key");
         assertThat(remotely).hasSize(2).contains("warm/coffer-tier.json");
         assertThat(store.request("GET", "/" + source + "/film").send().body()).isEqualTo(bytes);
-        assertThat(command(store, 0, "tier list --json")).contains("\"storedBytes\":" + bytes.length);
+        assertThat(command(store, 0, "tier list --json"))
+                .contains("\"storedBytes\":" + SealedLayout.sealedLength(bytes.length));
         if (root.request("GET", "/" + bucket + "?versioning").send().text().contains("Enabled")) {
             assertThat(versions(root, bucket)).hasSize(2);
         }

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -180,7 +181,7 @@ class RestoreObjectIT {
         awaitNoBacklog(store);
         assertThat(List.of("ETag", "LastModified", "VersionId"))
                 .allSatisfy(name -> assertThat(after.elements(name)).isEqualTo(before.elements(name)));
-        assertThat(tier(store, "WARM").path("storedBytes").asLong()).isEqualTo(bytes.length);
+        assertThat(tier(store, "WARM").path("storedBytes").asLong()).isEqualTo(SealedLayout.sealedLength(bytes.length));
         assertHas(store, bucket, "k", bytes);
         assertThat(store.request("GET", "/" + bucket + "/k")
                         .header("Range", "bytes=65530-65540")
@@ -213,7 +214,7 @@ class RestoreObjectIT {
         put(store, bucket, "k", bytes("k", LARGE), "GLACIER");
 
         await().atMost(PATIENCE)
-                .until(() -> tier(store, "DEEP").path("storedBytes").asLong() == LARGE);
+                .until(() -> tier(store, "DEEP").path("storedBytes").asLong() == SealedLayout.sealedLength(LARGE));
         assertHas(store, other, "k", bytes("k", LARGE));
     }
 
