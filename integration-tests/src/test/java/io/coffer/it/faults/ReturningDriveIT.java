@@ -81,7 +81,8 @@ class ReturningDriveIT {
 
         drives.getLast().mount();
         awaitWhole();
-        assertThat(metric("coffer_catchup_copied_bytes_total")).isEqualTo(5 * LENGTH);
+        // Each object is encrypted in two blocks, which have a tag of 16 bytes each.
+        assertThat(metric("coffer_catchup_copied_bytes_total")).isEqualTo(5 * (LENGTH + 2 * 16));
 
         // The first drive has the metadata in use. The one that returned must suffice for everything.
         Path record = drives.getLast().root().resolve("meta/copies");
