@@ -28,13 +28,19 @@ import java.util.function.Consumer;
 /** Finds the states of the metadata that a recovery can choose from. Closing it closes the outside backup. Used by one thread. */
 public final class Sources implements Closeable {
     private final Optional<RecoveryKey> key;
+    private final boolean skipsLater;
     private final Consumer<String> out;
     private final List<Source> found = new ArrayList<>();
     private Optional<BackupTarget> outside = Optional.empty();
     private long highestGeneration;
     private long highestOpened;
 
-    public Sources(Optional<RecoveryKey> key, Consumer<String> out) {
+    /** The highest generation that has a seed or a backup. A drained disk keeps only an empty directory. */
+    private long highestUsed;
+
+    /** @param skipsLater whether the operator gives up a later backup that the key does not open */
+    public Sources(Optional<RecoveryKey> key, boolean skipsLater, Consumer<String> out) {
+        this.skipsLater = skipsLater;
         this.key = key;
         this.out = out;
     }
@@ -55,7 +61,7 @@ public final class Sources implements Closeable {
         }
     }
 
-    void addDisks(SurvivingDataservers dataservers, Map<Node, List<DiskStatus>> present) {
+    void addDisks(SurvivingDataservers dataservers, Map<Node, List<DiskStatus>> present) throws BackupException {
         present.forEach((node, disks) -> disks.forEach(disk -> {
             try {
                 for (long generation : dataservers.backups(node, disk, 1).generations()) {
@@ -65,27 +71,36 @@ public final class Sources implements Closeable {
                 out.accept("A disk cannot be searched for backups: " + e.getMessage());
             }
         }));
-        if (highestGeneration > highestOpened) {
-            out.accept("WARNING: The disks have a later backup that "
+        if (highestUsed > highestOpened) {
+            String later = "disks have a later backup that "
                     + (key.isPresent() ? "this recovery key does not open" : "needs --key-file")
                     + ". Its key was made at about "
-                    + Instant.ofEpochMilli(highestGeneration).truncatedTo(ChronoUnit.SECONDS) + " or earlier.");
+                    + Instant.ofEpochMilli(highestUsed).truncatedTo(ChronoUnit.SECONDS) + " or earlier.";
+            if (key.isPresent() && !skipsLater) {
+                throw new BackupException(
+                        "no object was changed, because the " + later
+                                + " Run this command again with that key. If it is lost, --skip-later-backup recovers an older state, and loses all changes since");
+            }
+            out.accept("WARNING: The " + later);
         }
     }
 
     private void add(RemoteBackupDisk files, long generation) throws IOException {
         highestGeneration = Math.max(highestGeneration, generation);
-        if (key.isEmpty()) {
-            return;
-        }
         try {
-            if (Seed.open(files.get(Seed.NAME), key.get()).isPresent()) {
+            byte[] seed = files.get(Seed.NAME);
+            highestUsed = Math.max(highestUsed, generation);
+            if (key.flatMap(one -> Seed.open(seed, one)).isPresent()) {
                 highestOpened = Math.max(highestOpened, generation);
             }
         } catch (FileNotFoundException | DamagedException e) {
             // The backup itself needs no seed.
         }
-        if (!files.list("backups").isEmpty()) {
+        if (files.list("backups").isEmpty()) {
+            return;
+        }
+        highestUsed = Math.max(highestUsed, generation);
+        if (key.isPresent()) {
             try {
                 found.addAll(Source.in(files, key.get().backupKey(), "the backup on " + files, out));
                 highestOpened = Math.max(highestOpened, generation);

@@ -48,6 +48,11 @@ public final class RecoverCommand extends HostCommand {
     private @Nullable String keyFile;
 
     @Option(
+            names = "--skip-later-backup",
+            description = "Recover an older state although the disks have a later backup that the key does not open.")
+    private boolean skipsLater;
+
+    @Option(
             names = "--from",
             paramLabel = "PLACE",
             description = "Also consider the outside backups in this directory, or in s3://BUCKET/PREFIX.")
@@ -102,7 +107,7 @@ public final class RecoverCommand extends HostCommand {
 
     private Sources sources(Dialogue dialogue) throws SetupException, IOException {
         var _ = patience();
-        Sources sources = new Sources(key(), dialogue::say);
+        Sources sources = new Sources(key(), skipsLater, dialogue::say);
         if (from != null) {
             sources.addOutside(endpoint.at(from, fromKeyFile, machine.environment()));
         }

@@ -285,6 +285,26 @@ final class RecoverCommandTest {
                 .strip();
     }
 
+    @Test
+    void aLaterBackupThatTheKeyDoesNotOpenIsSkippedOnlyOnRequest() throws Exception {
+        found();
+        awaitBackup();
+        hosts.forEach(FakeHost::close);
+        for (int i = 0; i <= 2; i++) {
+            hosts.set(i, reinstalled(hosts.get(i), disk(hosts.get(i), 1), disk(hosts.get(i), 2)));
+        }
+        Path later = Files.createDirectory(disk(hosts.get(2), 1).resolve("backup/" + System.currentTimeMillis()));
+        Files.writeString(later.resolve(Seed.NAME), "sealed under another key");
+
+        FakeHost.Run refused = attempt(hosts.getFirst(), hosts.subList(1, 3), "--yes", "--key-file", keyFile);
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.err()).contains("this recovery key does not open", "--skip-later-backup");
+
+        assertThat(recover(hosts.getFirst(), List.of(), "--yes", "--key-file", keyFile, "--skip-later-backup"))
+                .contains("WARNING: The disks have a later backup");
+        awaitWhole(6);
+    }
+
     private void found() throws Exception {
         String line = "";
         for (int number = 1; number <= 3; number++) {
