@@ -36,6 +36,12 @@ public final class Destruction {
         }
     }
 
+    /** Durably replaces the content of a file with zeros. A file that a rename has replaced can be reached only in this way. */
+    public static void overwrite(StorageFile file) throws IOException {
+        Zeros.write(file, 0, file.size());
+        file.sync();
+    }
+
     /** Returns whether the path existed. */
     private static boolean overwriteAndDelete(FileSystem files, String path, Examiner examiner) throws IOException {
         switch (examiner.examine(path)) {
@@ -49,8 +55,7 @@ public final class Destruction {
             }
             case FILE -> {
                 try (StorageFile file = files.open(path, OpenMode.READ_WRITE)) {
-                    Zeros.write(file, 0, file.size());
-                    file.sync();
+                    overwrite(file);
                 }
             }
             case LINK -> {}

@@ -4,6 +4,7 @@ import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.Destruction;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.PendingCalls;
@@ -35,8 +36,8 @@ public final class BackupFiles {
     private static final String PIECES = "pieces";
     private static final String RECORDS = "backups";
 
-    /** The files that one call deletes, so that it ends long before the disk counts as hanging. */
-    private static final int DROPPED_AT_ONCE = 100;
+    /** The files that one call destroys, so that it ends long before the disk counts as hanging. */
+    private static final int DROPPED_AT_ONCE = 20;
 
     private static final Duration UNFINISHED_FOR = Duration.ofMinutes(10);
 
@@ -147,12 +148,23 @@ public final class BackupFiles {
             files.syncDirectory(path(generation, PIECES));
         }
         long replaced = sizeOf(path);
-        files.rename(path + FileSystem.TEMPORARY_SUFFIX, path);
-        unfinished.remove(path + FileSystem.TEMPORARY_SUFFIX);
-        space.countBackup(-replaced);
-        if (!name.startsWith(PIECES)) {
-            files.syncDirectory(StoragePaths.parent(path));
+        // A disk must never be without a seed, so the former one is overwritten only after it has lost its name.
+        try (StorageFile former = replaced > 0 && hasKey(path) ? files.open(path, OpenMode.READ_WRITE) : null) {
+            files.rename(path + FileSystem.TEMPORARY_SUFFIX, path);
+            unfinished.remove(path + FileSystem.TEMPORARY_SUFFIX);
+            space.countBackup(-replaced);
+            if (!name.startsWith(PIECES)) {
+                files.syncDirectory(StoragePaths.parent(path));
+            }
+            if (former != null) {
+                Destruction.overwrite(former);
+            }
         }
+    }
+
+    /** The seed and the description of the repository, which are the files outside the directories of a generation. */
+    private static boolean hasKey(String path) {
+        return path.indexOf('/') == path.lastIndexOf('/');
     }
 
     private void removeAbandoned() throws IOException {
@@ -177,7 +189,7 @@ public final class BackupFiles {
         });
     }
 
-    /** Deletes some files of a generation up to the caller's own, its closing records first. The caller's own seed stays. Returns whether more are left. */
+    /** Destroys some files of a generation up to the caller's own, its closing records first. The caller's own seed stays. Returns whether more are left. */
     public boolean drop(long generation, long dropped) throws IOException {
         if (dropped > generation) {
             throw new IllegalArgumentException("a later generation");
@@ -185,7 +197,7 @@ public final class BackupFiles {
         change(generation, () -> {
             for (String file :
                     toDrop(generation, dropped).stream().limit(DROPPED_AT_ONCE).toList()) {
-                remove(file);
+                destroy(file);
             }
             if (dropped < generation && toDrop(generation, dropped).isEmpty()) {
                 files.deleteRecursively(Long.toString(dropped));
@@ -234,10 +246,22 @@ public final class BackupFiles {
         if (!files.exists(path)) {
             return false;
         }
-        long size = sizeOf(path);
-        files.delete(path);
-        space.countBackup(-size);
+        if (hasKey(path)) {
+            destroy(path);
+        } else {
+            long size = sizeOf(path);
+            files.delete(path);
+            space.countBackup(-size);
+        }
         return true;
+    }
+
+    private void destroy(String path) throws IOException {
+        String draft = path + FileSystem.TEMPORARY_SUFFIX;
+        unfinished.keySet().removeAll(Set.of(path, draft));
+        long size = sizeOf(path) + sizeOf(draft);
+        files.destroy(path);
+        space.countBackup(-size);
     }
 
     private long sizeOf(String path) throws IOException {

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.OpenMode;
+import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.dataserver.disk.BackupFiles;
 import io.coffer.dataserver.disk.DiskOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +71,28 @@ final class BackupRoomTest {
 
             assertThat(backups.list(1, "backups")).containsExactly("old");
             assertThat(backups.list(2, "backups")).containsExactly("new");
+        }
+    }
+
+    @Test
+    void aSeedThatIsReplacedOrDeletedAndADroppedBackupAreOverwritten() throws Exception {
+        try (OpenStore store = OpenStore.on(files, SHORT_SEGMENTS)) {
+            BackupFiles backups = store.disk.backups();
+            List<StorageFile> written = new ArrayList<>();
+            for (String name : List.of("1/seed", "1/seed", "1/pieces/a", "2/seed")) {
+                backups.write(name.charAt(0) - '0', name.substring(2), 0, ByteBuffer.wrap(new byte[] {7, 7}), true);
+                written.add(files.open("backup/" + name, OpenMode.READ));
+            }
+            assertThat(backups.drop(2, 1)).isFalse();
+            assertThat(backups.read(2, "seed", 0, 9, false).bytes().array()).containsExactly(7, 7);
+            backups.delete(2, List.of("seed"));
+
+            for (StorageFile file : written) {
+                ByteBuffer content = ByteBuffer.allocate(2);
+                file.readFully(content, 0);
+                assertThat(content.array()).containsOnly(0);
+            }
+            assertThat(files.list("backup/2")).isEmpty();
         }
     }
 }

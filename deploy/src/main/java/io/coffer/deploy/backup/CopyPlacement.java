@@ -62,7 +62,7 @@ public final class CopyPlacement {
                 .thenComparingLong(disk -> -disk.freeBytes())
                 .thenComparing(disk -> disk.id().value());
         List<Disk> chosen = new ArrayList<>();
-        for (int left = Math.min(copies(map), candidates.size()); left > 0; left--) {
+        for (int left = Math.min(wanted(map, drained), candidates.size()); left > 0; left--) {
             Disk best = Collections.min(candidates, order);
             candidates.remove(best);
             chosen.add(best);
@@ -72,8 +72,16 @@ public final class CopyPlacement {
         return chosen;
     }
 
+    /** Once each disk that stays has a copy, a further one on a drained disk would protect no chunk, and would keep its drain from ending. */
+    private static int wanted(ClusterMap map, Set<DiskId> drained) {
+        long staying = map.disks().values().stream()
+                .filter(disk -> !drained.contains(disk.id()) && !map.isGone(locationOf(disk)))
+                .count();
+        return staying == 0 ? copies(map) : (int) Math.min(copies(map), staying);
+    }
+
     /** A drain needs no approval and may never end, so it narrows the spread of the copies only once the objects have left too. */
-    private static Set<DiskId> drained(ClusterMap map) {
+    static Set<DiskId> drained(ClusterMap map) {
         Set<DiskId> drained =
                 map.disks().keySet().stream().filter(map::isDraining).collect(Collectors.toCollection(HashSet::new));
         if (!drained.isEmpty()) {

@@ -302,10 +302,12 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 oldest.map(DiskRound.Moment::millis).orElse(known.takenMillis()),
                 complete != known.generation() ? 0 : verifiedMillis(),
                 behindSince,
-                describe(reachable, behindSince));
+                describe(reachable, behindSince),
+                known.cleared());
         if (!next.equals(known)) {
             ClusterMap map = parts.map.get();
-            known = parts.values.changeState(stored -> isWriter(stored, map) ? next : stored);
+            known = parts.values.changeState(
+                    stored -> isWriter(stored, map) ? next.withCleared(stored.cleared()) : stored);
         }
     }
 

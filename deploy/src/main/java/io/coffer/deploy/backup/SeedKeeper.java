@@ -9,6 +9,7 @@ import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.chunk.remote.RemoteBackupDisk;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
@@ -24,18 +25,23 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives every data disk the current {@link Seed}, and deletes the backups that a disk no longer needs. It works beside the writer. Used by one thread. */
+/** Gives every data disk the current {@link Seed}, destroys the backups that a disk no longer needs, and clears the drained disks. It works beside the writer. Used by one thread. */
 public final class SeedKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SeedKeeper.class);
     private static final Duration LOOKS = Duration.ofSeconds(5);
@@ -80,7 +86,7 @@ public final class SeedKeeper {
             return;
         }
         // A reinstalled host gets its settings back even in a cluster without the backup.
-        SortedSet<String> problems = new ConcurrentSkipListSet<>();
+        NavigableSet<String> problems = new ConcurrentSkipListSet<>();
         try {
             hasWork = !hosts.update(map);
         } catch (BackupException e) {
@@ -104,13 +110,24 @@ public final class SeedKeeper {
                 parts.values().value(ValueNames.SHARED_ADDRESSES)));
         long now = parts.clock().millis();
         boolean proven = state.generation() == keys.generation() && state.verifiedMillis() != 0;
-        visits.keySet().retainAll(map.disks().keySet());
+        Set<DiskId> leaving =
+                new HashSet<>(version < KnownVersions.RELEASE_0_6 ? Set.of() : CopyPlacement.drained(map));
+        state.disks().forEach(leaving::remove);
+        if (!leaving.containsAll(state.cleared())) {
+            changeCleared(cleared -> cleared.filter(leaving::contains));
+            hasWork = true;
+            return;
+        }
+        // The writer's change of its disks wakes no job.
+        hasWork |= state.disks().stream().anyMatch(map::isDraining);
+        visits.keySet().removeIf(disk -> !map.disks().containsKey(disk) || leaving.contains(disk));
         Function<Disk, Wanted> wanted = disk -> new Wanted(
                 keys.generation(),
                 seed,
                 proven && !state.disks().contains(disk.id()),
                 proven && now >= keys.keepEarlierUntilMillis());
         List<Disk> due = map.disks().values().stream()
+                .filter(disk -> !leaving.contains(disk.id()))
                 .filter(disk -> CopyPlacement.answers(map, disk) && !isVisited(disk, wanted.apply(disk), now))
                 .toList();
         Parallel.forEach("seeds", DISKS_AT_ONCE, due, disk -> {
@@ -125,7 +142,59 @@ public final class SeedKeeper {
                 }
             }
         });
+        boolean isReplaced = proven
+                && state.behindSinceMillis() == 0
+                && state.disks().stream()
+                        .flatMap(disk -> Stream.ofNullable(visits.get(disk)))
+                        .anyMatch(visit -> visit.wanted.generation == keys.generation());
+        for (Disk disk : map.disks().values()) {
+            if (leaving.contains(disk.id()) && state.mayBeOn(disk.id()) && CopyPlacement.answers(map, disk)) {
+                hasWork = true;
+                if (isReplaced) {
+                    clear(map, disk, keys, now).ifPresent(problems::add);
+                }
+            }
+        }
         writer.noteSeeds(problems.isEmpty() ? "" : problems.getFirst());
+    }
+
+    /** Destroys all copies and seeds on a drained disk, and records that. Returns the problem, if there is one. */
+    private Optional<String> clear(ClusterMap map, Disk disk, RecoveryKeys keys, long now) {
+        RemoteBackupDisk files = parts.disk(map, disk, keys.generation());
+        try {
+            List<Long> earlier = earlier(files, keys.generation());
+            for (long generation : earlier) {
+                if (now < keys.keepEarlierUntilMillis()
+                        && !parts.disk(map, disk, generation).list("backups").isEmpty()) {
+                    return Optional.of(
+                            "%s keeps the backup from before the last restore until %s, or until the recovery key is replaced"
+                                    .formatted(files, Instant.ofEpochSecond(keys.keepEarlierUntilMillis() / 1000)));
+                }
+            }
+            if (writer.clearUnlessChosen(disk.id(), files)) {
+                for (long generation : earlier) {
+                    files.drop(generation);
+                }
+                files.delete(List.of(Seed.NAME));
+                // The writer may have chosen the disk meanwhile, which takes it off this list again.
+                changeCleared(cleared -> Stream.concat(cleared, Stream.of(disk.id())));
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("the backup on a drained disk cannot be destroyed: " + e.getMessage());
+        }
+    }
+
+    private void changeCleared(UnaryOperator<Stream<DiskId>> change) throws BackupException {
+        var _ = parts.values()
+                .changeState(stored -> stored.writer().equals(Optional.of(parts.self()))
+                        ? stored.withCleared(
+                                change.apply(stored.cleared().stream()).toList())
+                        : stored);
+    }
+
+    private static List<Long> earlier(RemoteBackupDisk files, long generation) throws IOException {
+        return files.generations().stream().filter(other -> other < generation).toList();
     }
 
     /** Returns the former seed if it is equal, so that each disk's visit is compared by identity. */
@@ -148,10 +217,8 @@ public final class SeedKeeper {
             files.put(Seed.NAME, wanted.seed.seal(key));
         }
         if (wanted.withoutEarlier) {
-            for (long earlier : files.generations()) {
-                if (earlier < wanted.generation) {
-                    files.drop(earlier);
-                }
+            for (long earlier : earlier(files, wanted.generation)) {
+                files.drop(earlier);
             }
         }
         if (!wanted.withoutCopy || isCurrent && writer.clearUnlessChosen(disk, files)) {

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli;
 
+import io.coffer.common.cluster.Node;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
@@ -16,6 +17,7 @@ import io.coffer.deploy.node.DataserverProcess;
 import io.coffer.deploy.node.GatewayProcess;
 import io.coffer.deploy.node.MetaserverProcess;
 import io.coffer.deploy.node.ProcessEnvironment;
+import io.coffer.deploy.node.RemovedHost;
 import io.coffer.deploy.node.RemovedNodeExit;
 import io.coffer.deploy.node.RoleProcess;
 import io.coffer.deploy.observe.Journal;
@@ -24,9 +26,12 @@ import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.observe.StandardStreams;
 import java.io.File;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -56,6 +61,9 @@ public final class RoleCommands {
 
         abstract P start(C config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException;
+
+        /** Destroys the keys of the stopped process, if its host was removed in order. */
+        abstract void leave(C config);
 
         /** Applies changes of the configuration file until the process ends, if the role can do so. */
         void follow(String file, C started, P process) throws InterruptedException {}
@@ -89,25 +97,38 @@ public final class RoleCommands {
             RemovedNodeExit removal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
             ProcessLog.logResources();
             ServiceStatus.PROCESS.starting();
-            try (StopSignal signal = StopSignal.listen(() -> removal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
-                P process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal));
-                signal.ends(process::close);
-                process.console()
-                        .ifPresent(address ->
-                                LoggerFactory.getLogger(RoleCommands.class).info("console: {}/", address));
-                System.out.println("ready: " + process.endpoints());
-                ServiceStatus.PROCESS.ready(process.endpoints());
-                if (file != null) {
-                    follow(file, config, process);
+            IntSupplier exitCode = () -> {
+                if (!removal.isTold()) {
+                    return DONE;
+                }
+                leave(config);
+                return RemovedNodeExit.EXIT_CODE;
+            };
+            try (StopSignal signal = StopSignal.listen(exitCode)) {
+                try {
+                    serve(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal), signal);
+                } catch (StartException | IOException e) {
+                    if (!removal.tellIfCauseOf(e)) {
+                        Journal.printError(e.getMessage());
+                        return FAILED;
+                    }
                 }
                 signal.awaitEnd();
                 return DONE;
-            } catch (StartException | IOException e) {
-                if (removal.tellIfCauseOf(e)) {
-                    return RemovedNodeExit.EXIT_CODE;
-                }
-                Journal.printError(e.getMessage());
-                return FAILED;
+            }
+        }
+
+        private void serve(C config, ProcessEnvironment environment, StopSignal signal)
+                throws StartException, IOException, InterruptedException {
+            P process = start(config, environment);
+            signal.ends(process::close);
+            process.console()
+                    .ifPresent(address ->
+                            LoggerFactory.getLogger(RoleCommands.class).info("console: {}/", address));
+            System.out.println("ready: " + process.endpoints());
+            ServiceStatus.PROCESS.ready(process.endpoints());
+            if (file != null) {
+                follow(file, config, process);
             }
         }
     }
@@ -129,6 +150,15 @@ public final class RoleCommands {
     public static final class Combined extends Role<CombinedConfig, CombinedProcess> {
         public Combined() {
             super(CombinedConfig.class);
+        }
+
+        @Override
+        void leave(CombinedConfig config) {
+            RemovedHost.leave(
+                    Stream.of(Node.Role.METASERVER, Node.Role.DATASERVER, Node.Role.GATEWAY)
+                            .map(config::node)
+                            .toList(),
+                    config.dataserver().disks());
         }
 
         @Override
@@ -172,6 +202,11 @@ public final class RoleCommands {
         }
 
         @Override
+        void leave(MetaserverConfig config) {
+            RemovedHost.leave(List.of(config.node()), List.of());
+        }
+
+        @Override
         MetaserverProcess start(MetaserverConfig config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException {
             MetaserverProcess process = MetaserverProcess.start(config, environment);
@@ -187,6 +222,11 @@ public final class RoleCommands {
     public static final class Dataserver extends Role<DataserverConfig, DataserverProcess> {
         public Dataserver() {
             super(DataserverConfig.class);
+        }
+
+        @Override
+        void leave(DataserverConfig config) {
+            RemovedHost.leave(List.of(config.node()), config.disks());
         }
 
         @Override
@@ -208,6 +248,11 @@ public final class RoleCommands {
     public static final class Gateway extends Role<GatewayConfig, GatewayProcess> {
         public Gateway() {
             super(GatewayConfig.class);
+        }
+
+        @Override
+        void leave(GatewayConfig config) {
+            RemovedHost.leave(List.of(config.node()), List.of());
         }
 
         @Override

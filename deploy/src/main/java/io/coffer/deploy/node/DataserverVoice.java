@@ -2,7 +2,6 @@ package io.coffer.deploy.node;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.config.HostPort;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -10,14 +9,11 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.metadata.value.SystemGroup;
-import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.NodeIdentity;
-import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.NodeConfig;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.List;
 
 /** Lets a command on a dataserver's host call the metaservers with that node's certificate, and so with no more than its rights. Used by one thread. */
 public final class DataserverVoice implements AutoCloseable {
@@ -26,13 +22,8 @@ public final class DataserverVoice implements AutoCloseable {
     private final SystemGroup group;
 
     public DataserverVoice(NodeIdentity identity, NodeConfig config) throws IOException {
-        List<HostPort> metaservers = new StoredSeeds(config.files()).after(config.metaservers());
         this.node = identity.node();
-        this.client = new RemoteMetadataClient(
-                JoinedNode.connector(new ClusterTls(() -> identity)),
-                metaservers.stream().map(HostPort::toString).toList(),
-                RemoteMetadataClient.Settings.DEFAULT,
-                Ticker.SYSTEM);
+        this.client = JoinedNode.client(identity, config);
         this.group = new SystemGroup(client, WallClock.SYSTEM, new SecureRandom());
     }
 

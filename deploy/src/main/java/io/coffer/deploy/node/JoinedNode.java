@@ -13,8 +13,11 @@ import io.coffer.common.io.CloseStack;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.remote.ClusterMapWatch;
 import io.coffer.common.metadata.remote.Connector;
+import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.net.EventLoops;
 import io.coffer.common.relay.RelayClient;
 import io.coffer.common.rpc.CertificateAuthority;
@@ -174,6 +177,11 @@ public final class JoinedNode implements AutoCloseable {
             FileSystem directory = config.files();
             directory.createDirectories(KEYS);
             lock = directory.lock(LOCK);
+            if (RemovedHost.hasLeft(directory)) {
+                String why = "the node in " + config.directory()
+                        + " was removed from the cluster, and a new node needs an empty directory";
+                throw new StartException(why, new RefusedException(Refusal.NODE_REMOVED, why));
+            }
             NodeIdentity identity = entry.enter(directory.subdirectory(KEYS));
             StoredSeeds stored = new StoredSeeds(directory);
             Metaservers metaservers = new Metaservers(stored.after(config.metaservers()));
@@ -277,6 +285,18 @@ public final class JoinedNode implements AutoCloseable {
     /** Connections to metaservers, with this node's certificate. */
     Connector connector() {
         return connector(tls);
+    }
+
+    /** A client with the certificate of a node that does not run in this process. */
+    static RemoteMetadataClient client(NodeIdentity identity, NodeConfig config) throws IOException {
+        return new RemoteMetadataClient(
+                connector(new ClusterTls(() -> identity)),
+                new StoredSeeds(config.files())
+                        .after(config.metaservers()).stream()
+                                .map(HostPort::toString)
+                                .toList(),
+                RemoteMetadataClient.Settings.DEFAULT,
+                Ticker.SYSTEM);
     }
 
     static Connector connector(ClusterTls tls) {

@@ -105,4 +105,14 @@ final class CopyPlacementTest {
                 .doesNotContain(present.getLast())
                 .hasSize(2);
     }
+
+    @Test
+    void aDrainedDiskGetsNoCopyWhenEveryOtherDiskHasOne() {
+        host("a/1/one", 100);
+        disks.set(1, disks.get(1).withDraining(true));
+
+        assertThat(CopyPlacement.choose(
+                        map("replica-1"), disks.stream().map(Disk::id).toList(), Set.of()))
+                .containsExactly(disks.getFirst());
+    }
 }

@@ -24,8 +24,10 @@ import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
+import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.recovery.DiskSeeds;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +35,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -158,6 +161,37 @@ final class DiskBackupTest {
         cluster.startDataserver("");
         SOON.untilAsserted(
                 () -> assertThat(cluster.metrics("dataserver")).containsPattern("coffer_disk_live_bytes\\{.*} 0"));
+    }
+
+    @Test
+    void aDrainDestroysTheSeedAndTheCopyAndItsCancellationBringsThemBack() throws Exception {
+        cluster.startDataserver("second", cluster.token("dataserver"));
+        SOON.until(() -> backups.state().disks().size() == 2);
+        Path generation = disk().resolve("backup/" + awaitCurrentAndVerified().generation());
+        try (AdminClient admin = cluster.admin();
+                InputStream seed = SOON.until(() -> Files.newInputStream(generation.resolve(Seed.NAME)), _ -> true)) {
+            admin.tell("POST", "nodes", "data", "drain");
+            SOON.until(() -> admin.list(Map.of(), "drains")
+                    .path(0)
+                    .path("state")
+                    .asString()
+                    .equals("EMPTY"));
+            assertThat(files()).isEmpty();
+            assertThat(seed.readAllBytes()).containsOnly(0);
+
+            RecoveryKey next = backups.offerKey();
+            assertThat(backups.confirmKey(next)).isTrue();
+            SOON.until(() -> DiskSeeds.open(
+                            List.of(DiskSeeds.read(RealFileSystem.at(temp.resolve("second-disk")))), next)
+                    .isPresent());
+            assertThat(files()).as("a new seed").isEmpty();
+
+            admin.tell("POST", "nodes", "data", "undrain");
+            SOON.until(() -> DiskSeeds.open(List.of(DiskSeeds.read(RealFileSystem.at(disk()))), next)
+                    .isPresent());
+            assertThat(backups.state().cleared()).isEmpty();
+            SOON.until(() -> !repository(next).list().backups().isEmpty());
+        }
     }
 
     private void putAs(String node, long generation) throws Exception {

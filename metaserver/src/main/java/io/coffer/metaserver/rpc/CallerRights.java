@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the calls that each role may make to a metaserver, so that a stolen key is worth no more than a node of its
  * kind. Dataservers report on themselves and read the map. Gateways make the calls that clients and operators need, but
- * never see the certificate authority. All other calls are for metaservers only. A node that was removed may ask
- * nothing. Thread-safe.
+ * never see the certificate authority. All other calls are for metaservers only. A node that was removed may only
+ * acknowledge that. Thread-safe.
  */
 public final class CallerRights implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(CallerRights.class);
@@ -67,6 +67,11 @@ public final class CallerRights implements ServerInterceptor {
         String service = String.valueOf(call.getMethodDescriptor().getServiceName());
         PeerIdentity known = CallerIdentity.find();
         if (known != null && removed.test(known.node())) {
+            if (call.getMethodDescriptor()
+                    .getFullMethodName()
+                    .equals(MetadataGrpc.getExchangeMethod().getFullMethodName())) {
+                return new Checked<>(known, removed, call, next.startCall(call, headers));
+            }
             Removal.tell(call, known.node());
             return new ServerCall.Listener<>() {};
         }
@@ -117,7 +122,7 @@ public final class CallerRights implements ServerInterceptor {
             if (refused) {
                 return;
             }
-            if (removed.test(caller.node())) {
+            if (removed.test(caller.node()) && !acknowledgesRemoval(message)) {
                 refused = true;
                 Removal.tell(call, caller.node());
             } else if (mayAsk(caller, message)) {
@@ -172,6 +177,13 @@ public final class CallerRights implements ServerInterceptor {
         }
     }
 
+    private static boolean acknowledgesRemoval(Object message) {
+        return message instanceof Calls calls
+                && calls.getCallsCount() > 0
+                && calls.getCallsList().stream()
+                        .allMatch(call -> call.getSubmit().getCommand().hasAcknowledgeRemoval());
+    }
+
     private static boolean mayAsk(PeerIdentity caller, Object message) {
         return switch (message) {
             case Calls calls -> calls.getCallsList().stream().allMatch(call -> mayCall(caller, call));
@@ -205,6 +217,13 @@ public final class CallerRights implements ServerInterceptor {
                 // A gateway sends this for an operator who declares a disk lost.
                 caller.role() != Node.Role.DATASERVER
                         || is(caller, command.getRegisterDisk().getDisk().getNode());
+            case REMOVE_NODE ->
+                // Only the leader of the system group knows that the groups' logs have dropped a node.
+                caller.role() == Node.Role.METASERVER
+                        || caller.role() == Node.Role.GATEWAY
+                                && !command.getRemoveNode().getInOrder();
+            case ACKNOWLEDGE_REMOVAL ->
+                is(caller, command.getAcknowledgeRemoval().getNode());
             case ADOPT_DISKS -> is(caller, command.getAdoptDisks().getNode());
             case REPORT_DISK, MEMBER_CAUGHT_UP -> caller.role() != Node.Role.GATEWAY;
             // Gateways report the writes that a member has missed, and dataservers the chunks that they have lost.

@@ -558,7 +558,7 @@ class RaftLogEntryFormatTest {
                                 + "ey, 6 set_access_key_enabled, 7 delete_access_key, 8 create_bucket, 9 activate_bucket, 10 begin_bu"
                                 + "cket_deletion, 11 cancel_bucket_deletion, 12 finish_bucket_deletion, 13 register_node, 14 register"
                                 + "_disk, 15 report_disk, 16 create_volume, 17 update_volume, 18 set_node_state, 19 set_node_draining"
-                                + ", 20 remove_node, 21 remove_disk, 22 mark_behind, 23 member_caught_up, 24 set_group, 25 create_tok"
+                                + ", 20 remove_node, 477 acknowledge_removal, 21 remove_disk, 22 mark_behind, 23 member_caught_up, 24 set_group, 25 create_tok"
                                 + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 50 adopt_disks, 51 reassign_disk, 320 set_disk_slow, 870 set_disk_class, 500 set_group_load, 510 exchange_token, 321 give_up_volume, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, "
                                 + "180 put_entity, 181 delete_entity, 182 replace_access_key, 183 note_key_uses, 184 put_tenant, 185 delete_tenant, 186 set_account_tenant, "
                                 + "230 delete_volume, "

@@ -374,4 +374,20 @@ final class CallerRightsTest {
                         GroupsGrpc.newBlockingStub(CHANNELS.get(role)).status(StatusRequest.getDefaultInstance())))
                 .isEqualTo(METASERVER);
     }
+
+    @Test
+    void aRemovedNodeMayAcknowledgeOnlyItsOwnRemoval() {
+        assertThat(tell(role -> new NodeCommand.RemoveNode(OTHER, true))).isEqualTo(METASERVER);
+        assertThat(tell(role -> new NodeCommand.RemoveNode(OTHER))).isEqualTo(NO_DATASERVER);
+        try {
+            IDENTITIES.keySet().forEach(role -> REMOVED.add(self(role)));
+            assertThat(tell(role -> new NodeCommand.AcknowledgeRemoval(self(role), true)))
+                    .containsExactlyInAnyOrder(Node.Role.values());
+            assertThat(tell(role -> new NodeCommand.AcknowledgeRemoval(OTHER, true)))
+                    .isEmpty();
+            assertThat(tell(role -> new NodeCommand.RemoveNode(OTHER))).isEmpty();
+        } finally {
+            REMOVED.clear();
+        }
+    }
 }

@@ -2,10 +2,14 @@ package io.coffer.common.backup.disk;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.proto.backup.DiskMessages;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +32,7 @@ import java.util.stream.Collectors;
  * @param verifiedMillis the time at which all copies were last read back; 0 if they never were
  * @param behindSinceMillis the start of the first backup that is failing or slow; 0 while none is
  * @param problem the reason for that; may be empty
+ * @param cleared the drained disks whose seeds and copies are destroyed. A disk leaves this list before anything is written to it again
  */
 public record DiskBackupState(
         Optional<NodeId> writer,
@@ -36,9 +42,10 @@ public record DiskBackupState(
         long takenMillis,
         long verifiedMillis,
         long behindSinceMillis,
-        String problem) {
+        String problem,
+        List<DiskId> cleared) {
     public static final DiskBackupState NONE =
-            new DiskBackupState(Optional.empty(), 0, List.of(), Map.of(), 0, 0, 0, "");
+            new DiskBackupState(Optional.empty(), 0, List.of(), Map.of(), 0, 0, 0, "", List.of());
 
     /** A backup that has been behind for this long counts as stalled. It outlasts the change of a writer. */
     public static final Duration STALLED_AFTER = Duration.ofMinutes(2);
@@ -49,6 +56,11 @@ public record DiskBackupState(
     public DiskBackupState {
         disks = List.copyOf(disks);
         marks = Map.copyOf(marks);
+        cleared = cleared.stream()
+                .filter(Predicate.not(disks::contains))
+                .distinct()
+                .sorted(Comparator.comparing(DiskId::value))
+                .toList();
     }
 
     /** The writer stays for as long as it is up, because another one's files differ and are copied in full. */
@@ -60,8 +72,29 @@ public record DiskBackupState(
                 .map(Node::id);
     }
 
+    public DiskBackupState withCleared(List<DiskId> other) {
+        return new DiskBackupState(
+                writer, generation, disks, marks, takenMillis, verifiedMillis, behindSinceMillis, problem, other);
+    }
+
+    /** Whether a disk may have a seed or a copy. */
+    public boolean mayBeOn(DiskId disk) {
+        return writer.isPresent() && !cleared.contains(disk);
+    }
+
+    /** Whether a drain or a removal waits for the destruction of the backup on a disk. Nothing waits for a disk that cannot be written. */
+    public boolean holdsBack(ClusterMap map, Disk disk) {
+        return mayBeOn(disk.id())
+                && disk.state() == Disk.State.HEALTHY
+                && disk.isInUse(map.nodes().get(disk.node()));
+    }
+
     public boolean isStalled(long nowMillis) {
         return behindSinceMillis != 0 && nowMillis - behindSinceMillis >= STALLED_AFTER.toMillis();
+    }
+
+    public static <X extends Exception> NamedValue<DiskBackupState, X> in(SystemGroupCalls<X> group) {
+        return new NamedValue<>(group, ValueNames.DISK_BACKUP, NONE, DiskBackupState::decode, DiskBackupState::encode);
     }
 
     public ByteBuffer encode() {
@@ -72,7 +105,8 @@ public record DiskBackupState(
                 .setTakenMillis(takenMillis)
                 .setVerifiedMillis(verifiedMillis)
                 .setBehindSinceMillis(behindSinceMillis)
-                .setProblem(problem);
+                .setProblem(problem)
+                .addAllCleared(cleared.stream().map(DiskId::toString).toList());
         new TreeMap<>(marks)
                 .forEach((group, millis) ->
                         m.addMarksBuilder().setGroup(group.value()).setMillis(millis));
@@ -94,7 +128,8 @@ public record DiskBackupState(
                     m.getTakenMillis(),
                     m.getVerifiedMillis(),
                     m.getBehindSinceMillis(),
-                    m.getProblem());
+                    m.getProblem(),
+                    m.getClearedList().stream().map(DiskId::parse).toList());
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("the state of the backup on the data disks is damaged", e);
         }

@@ -43,8 +43,7 @@ public final class DiskBackups {
                 Optional.empty(),
                 bytes -> Optional.of(RecoveryKeys.open(bytes, sealer)),
                 value -> value.orElseThrow().seal(sealer));
-        this.state = new NamedValue<>(
-                calls, ValueNames.DISK_BACKUP, DiskBackupState.NONE, DiskBackupState::decode, DiskBackupState::encode);
+        this.state = DiskBackupState.in(calls);
         this.hosts = new NamedValue<>(
                 calls,
                 ValueNames.HOST_CONFIGURATIONS,

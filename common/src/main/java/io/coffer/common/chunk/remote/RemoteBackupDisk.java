@@ -51,12 +51,12 @@ public final class RemoteBackupDisk implements BackupTarget {
         return call(Backup.Action.GENERATIONS, Backup.newBuilder()).getGenerationsList();
     }
 
-    /** Deletes the backups of this generation, but not its seed. */
+    /** Destroys the backups of this generation, but not its seed. */
     public void clear() throws IOException {
         drop(generation);
     }
 
-    /** Deletes an earlier generation. */
+    /** Destroys an earlier generation. */
     public void drop(long dropped) throws IOException {
         boolean more;
         do {

@@ -61,8 +61,20 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
     /**
      * Takes a node and its disks off the map, for good: from then on whatever it asks is refused with NODE_REMOVED. NODE_IN_USE while a
      * volume or a metadata group has a member there.
+     *
+     * @param inOrder whether the node is to destroy its keys. The logs of all groups must have dropped it too
      */
-    record RemoveNode(NodeId node) implements NodeCommand<Reply.Done> {}
+    record RemoveNode(NodeId node, boolean inOrder) implements NodeCommand<Reply.Done> {
+        public RemoveNode(NodeId node) {
+            this(node, false);
+        }
+    }
+
+    /**
+     * The only call that a removed node may make. Its success is the cluster's permission to destroy the node's keys, and the node repeats it
+     * when they are destroyed. NO_SUCH_NODE unless the node was removed in order.
+     */
+    record AcknowledgeRemoval(NodeId node, boolean keysDestroyed) implements NodeCommand<Reply.Done> {}
 
     /**
      * Adds a disk, or updates its path when its node starts. Every volume member on it is behind from then on: since shortly before

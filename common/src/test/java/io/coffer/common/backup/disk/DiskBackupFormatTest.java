@@ -101,13 +101,20 @@ final class DiskBackupFormatTest {
 
     @Test
     void theStateAndTheSettingsHaveTheirBytes() {
-        DiskBackupState state =
-                new DiskBackupState(Optional.of(NODE), 1, List.of(DISK), Map.of(new GroupId(4), 5L), 6, 7, 8, "p");
+        DiskBackupState state = new DiskBackupState(
+                Optional.of(NODE), 1, List.of(DISK), Map.of(new GroupId(4), 5L), 6, 7, 8, "p", List.of());
         assertThat(hex(state.encode()))
                 .isEqualTo(
                         "0a2430303030303030302d303030302d303030302d303030302d30303030303030303030303210011a24303030303030"
                                 + "30302d303030302d303030302d303030302d303030303030303030303033220408041005280630073808420170");
         assertThat(DiskBackupState.decode(state.encode())).isEqualTo(state);
+        DiskBackupState cleared = DiskBackupState.NONE.withCleared(List.of(DISK));
+        assertThat(hex(cleared.encode()))
+                .isEqualTo("4a2430303030303030302d303030302d303030302d303030302d303030303030303030303033");
+        assertThat(DiskBackupState.decode(cleared.encode())).isEqualTo(cleared);
+        assertThat(state.withCleared(List.of(DISK)))
+                .as("a disk that gets a copy")
+                .isEqualTo(state);
         assertThat(hex(HOSTS.encode())).isEqualTo("0a140a05732f722f6812060a016112013112030a016212056b65793a31");
         assertThat(HostConfigurations.decode(HOSTS.encode())).isEqualTo(HOSTS);
     }

@@ -14,6 +14,7 @@ import io.coffer.deploy.cli.admin.client.HostDefaults;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.RemovedHost;
 import io.coffer.deploy.recovery.ReturningHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +69,7 @@ final class HostFiles {
         return etc.resolve("node.token");
     }
 
-    private Path directory(Node.Role role) {
+    Path directory(Node.Role role) {
         return state.resolve(role.word());
     }
 
@@ -91,7 +92,8 @@ final class HostFiles {
             return Optional.of(load());
         }
         for (Node.Role role : HostPlan.ALL_ROLES) {
-            if (Files.exists(keys(role).resolve(NodeIdentity.FILE))) {
+            if (Files.exists(keys(role).resolve(NodeIdentity.FILE))
+                    || Files.exists(directory(role).resolve(RemovedHost.MARK))) {
                 throw new SetupException(directory(role)
                         + " belongs to a node of a cluster: restore its configuration, or move the directory away");
             }

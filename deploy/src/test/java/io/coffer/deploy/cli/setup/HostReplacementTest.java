@@ -63,6 +63,7 @@ final class HostReplacementTest {
         succeed(fresh("store-4").join("--yes", replace("store-3")));
         awaitWhole("store-1", "store-2", "store-4");
         assertThat(third.awaitExit()).isEqualTo(REMOVED);
+        assertThat(secrets(third)).as(third::log).isEmpty();
 
         // Only the two successors have the data and the metadata now.
         second.close();
@@ -84,8 +85,10 @@ final class HostReplacementTest {
         succeed(successor.join("--yes", line));
         awaitWhole("store-2", "store-3", "store-9");
 
+        assertThat(secrets(first)).as("it was down").anyMatch(file -> file.endsWith("cluster.key"));
         first.start();
         assertThat(first.awaitExit()).isEqualTo(REMOVED);
+        assertThat(secrets(first)).as(first::log).isEmpty();
 
         // Its configuration names only the founder and itself.
         second.close();
@@ -117,17 +120,62 @@ final class HostReplacementTest {
                 .isEqualTo("DRAINED");
         assertThat(ask("host", "undrain", "store-1").path("task").asString()).isEmpty();
 
-        assertThat(ask("host", "remove", "store-1", "--wait", "4min")
-                        .path("task")
-                        .asString())
-                .isEqualTo("REMOVED");
+        JsonNode removed = ask("host", "remove", "store-1", "--wait", "4min");
+        assertThat(removed.path("task").asString()).isEqualTo("REMOVED");
+        assertThat(removed.path("keys").asString()).as(first::log).isEqualTo("DESTROYED");
+        assertThat(secrets(first)).isEmpty();
         assertThat(first.awaitExit()).isEqualTo(REMOVED);
+        // The founder must not found another cluster on its empty directory.
+        first.start();
+        assertThat(first.awaitExit()).isEqualTo(REMOVED);
+        assertThat(secrets(first)).isEmpty();
         awaitWhole("store-2", "store-3", "store-4");
 
         succeed(fresh("store-5").join("--yes", replace("store-3")));
         awaitWhole("store-2", "store-4", "store-5");
         second.close();
         eventually(() -> check(fourth));
+    }
+
+    @Test
+    void aRemovedHostDestroysItsKeysAndStaysOut() throws Exception {
+        second = fresh("store-2");
+        second.runsProcess = false;
+        String line = succeed(second.setup("--yes", "--json", "--hosts", "2", "--protection", "replica-1"))
+                .json()
+                .path("joinLine")
+                .asString();
+        first = fresh("store-1");
+        succeed(first.join("--yes", line));
+        eventually(() -> assertThat(secrets(first))
+                .map(file -> file.getFileName().toString())
+                .contains("cluster.key", "node.pem", "host", "seed"));
+
+        eventually(() -> assertThat(
+                        ask("host", "drain", "store-1", "--force").path("task").asString())
+                .startsWith("DRAIN"));
+        assertThat(succeed(second.admin("host", "remove", "store-1", "--force", "--wait", "4min"))
+                        .out())
+                .as(first::log)
+                .contains("It has destroyed its keys", "coffer disk erase");
+        assertThat(secrets(first)).isEmpty();
+        assertThat(first.awaitExit()).isEqualTo(REMOVED);
+
+        first.start();
+        assertThat(first.awaitExit()).isEqualTo(REMOVED);
+        assertThat(secrets(first)).isEmpty();
+    }
+
+    /** All files in the roles' directories but the harmless ones, and the seeds on the disks. */
+    private static List<Path> secrets(FakeHost host) throws IOException {
+        try (Stream<Path> state = Files.walk(host.root.resolve("var/lib/coffer"));
+                Stream<Path> disks = Files.walk(host.root.resolve("disks"))) {
+            return Stream.concat(state, disks.filter(file -> file.endsWith("seed")))
+                    .filter(Files::isRegularFile)
+                    .filter(file -> Stream.of("lock", "metaservers", "removed-nodes", "removed-in-order")
+                            .noneMatch(file::endsWith))
+                    .toList();
+        }
     }
 
     private void found(String protection) throws Exception {

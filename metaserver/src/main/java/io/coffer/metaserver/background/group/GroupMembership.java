@@ -9,7 +9,6 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupBehind;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupLoad;
@@ -170,10 +169,7 @@ public final class GroupMembership implements Step {
             begun.add(movesOf(group).next(group, look));
         }
         note(look);
-        for (Node node : LeavingHosts.removable(look)) {
-            calls.tell(GroupId.SYSTEM, new RemoveNode(node.id()));
-            LOG.info("{} has left the cluster with its host", node.label());
-        }
+        LeavingHosts.remove(look, calls);
         noteLoads(look);
         discardCancelledForks(look);
         return anyMoved(begun) || !intents.isEmpty() ? Progress.MORE : Progress.DONE;

@@ -1,18 +1,56 @@
 package io.coffer.metaserver.background.group;
 
+import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Host;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.metaserver.background.step.Calls;
 import java.util.List;
 import java.util.function.BiPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Finds the nodes of leaving hosts that nothing needs any more. The nodes of a host go together, so that one that returns is never half accepted. */
+/** Removes the nodes of leaving hosts that nothing needs any more. The nodes of a host go together, so that one that returns is never half accepted. */
 final class LeavingHosts {
+    private static final Logger LOG = LoggerFactory.getLogger(LeavingHosts.class);
+
     private LeavingHosts() {}
 
-    static List<Node> removable(HostedGroups look) {
+    static void remove(HostedGroups look, Calls calls)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        List<Node> unused = removable(look);
+        if (unused.isEmpty()) {
+            return;
+        }
+        boolean destroysKeys =
+                calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.RELEASE_0_6;
+        DiskBackupState backup =
+                destroysKeys ? DiskBackupState.in(calls.systemGroup()).read().value() : DiskBackupState.NONE;
+        for (Node node : withoutBackup(look.map(), backup, unused)) {
+            calls.tell(GroupId.SYSTEM, new NodeCommand.RemoveNode(node.id(), destroysKeys));
+            LOG.info("{} has left the cluster with its host", node.label());
+        }
+    }
+
+    /** A host stays until the backup on its working disks has moved and is destroyed there. */
+    static List<Node> withoutBackup(ClusterMap map, DiskBackupState backup, List<Node> unused) {
+        return Host.allOf(map).stream()
+                .filter(host -> host.disks().stream()
+                        .noneMatch(disk -> map.isDraining(disk.id()) && backup.holdsBack(map, disk)))
+                .flatMap(host -> host.nodes().stream())
+                .filter(unused::contains)
+                .toList();
+    }
+
+    private static List<Node> removable(HostedGroups look) {
         return removable(
                 look.map(),
                 (group, node) -> look.leader(group.id())

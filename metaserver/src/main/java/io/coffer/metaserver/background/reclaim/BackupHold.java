@@ -113,12 +113,7 @@ public final class BackupHold implements Measured {
                 BackupMarks.NONE,
                 BackupMarks::decode,
                 BackupMarks::encode);
-        this.onDisks = new NamedValue<>(
-                calls.systemGroup(),
-                ValueNames.DISK_BACKUP,
-                DiskBackupState.NONE,
-                DiskBackupState::decode,
-                DiskBackupState::encode);
+        this.onDisks = DiskBackupState.in(calls.systemGroup());
         this.notes = new NamedValue<>(
                 calls.systemGroup(),
                 ValueNames.BACKUP_NOTES,

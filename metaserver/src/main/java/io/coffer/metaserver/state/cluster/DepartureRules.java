@@ -3,10 +3,12 @@ package io.coffer.metaserver.state.cluster;
 import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Node.Departure;
+import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.NodeCommand.AcknowledgeRemoval;
 import io.coffer.common.metadata.cluster.NodeCommand.SetDeparture;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -32,6 +34,19 @@ final class DepartureRules {
                         "a successor has taken the name or location of " + node.label() + ", so it must leave");
             }
             NodeRules.put(tx, depart(node, c.departure()));
+        }
+        return Reply.DONE;
+    }
+
+    static Reply acknowledge(Transaction tx, AcknowledgeRemoval c) throws RefusedException {
+        byte[] row = ClusterRows.removedNode(c.node());
+        RemovedNode removed = tx.get(ClusterRows.REMOVED_NODES, row);
+        if (removed == null || !removed.inOrder()) {
+            throw new RefusedException(Refusal.NO_SUCH_NODE, "node " + c.node() + " has not left with its host");
+        }
+        if (c.keysDestroyed() && !removed.keysDestroyed()) {
+            MapRows.put(
+                    tx, ClusterRows.REMOVED_NODES, row, new RemovedNode(c.node(), removed.removedMillis(), true, true));
         }
         return Reply.DONE;
     }

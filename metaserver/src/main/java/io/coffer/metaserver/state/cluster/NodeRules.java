@@ -52,6 +52,7 @@ public final class NodeRules {
             case NodeCommand.SetDeparture c -> DepartureRules.set(tx, c);
             case NodeCommand.SetDiskDraining c -> setDraining(tx, c);
             case NodeCommand.RemoveNode c -> removeNode(tx, stamp, c);
+            case NodeCommand.AcknowledgeRemoval c -> DepartureRules.acknowledge(tx, c);
             case NodeCommand.RegisterDisk c -> registerDisk(tx, map, stamp, c);
             case NodeCommand.ReportDisk c -> reportDisk(tx, stamp, c);
             case NodeCommand.SetDiskSlow c -> setSlow(tx, c);
@@ -163,7 +164,7 @@ public final class NodeRules {
                 tx,
                 ClusterRows.REMOVED_NODES,
                 ClusterRows.removedNode(c.node()),
-                new RemovedNode(c.node(), stamp.nowMillis()));
+                new RemovedNode(c.node(), stamp.nowMillis(), c.inOrder(), false));
         return Reply.DONE;
     }
 

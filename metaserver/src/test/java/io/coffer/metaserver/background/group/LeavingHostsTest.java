@@ -2,7 +2,9 @@ package io.coffer.metaserver.background.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -13,6 +15,8 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -55,5 +59,22 @@ final class LeavingHostsTest {
                         empty.with(otherGateway.withState(Node.State.DOWN))))
                 .allSatisfy(map ->
                         assertThat(LeavingHosts.removable(map, (_, _) -> true)).isEmpty());
+    }
+
+    @Test
+    void aHostStaysUntilTheBackupOnItsWorkingDisksIsDestroyed() {
+        Disk disk = new Disk(new DiskId(new UUID(2, 1)), data.id(), "/1", Disk.State.HEALTHY, 9, 9);
+        ClusterMap map = map(List.of(), otherMeta).with(data.withDraining(true)).with(disk);
+        List<Node> unused = LeavingHosts.removable(map, (_, _) -> true);
+        DiskBackupState backup =
+                new DiskBackupState(Optional.of(otherMeta.id()), 1, List.of(), Map.of(), 1, 1, 0, "", List.of());
+
+        assertThat(LeavingHosts.withoutBackup(map, backup, unused)).isEmpty();
+        assertThat(LeavingHosts.withoutBackup(map, backup.withCleared(List.of(disk.id())), unused))
+                .hasSize(3);
+        assertThat(LeavingHosts.withoutBackup(map, DiskBackupState.NONE, unused))
+                .hasSize(3);
+        assertThat(LeavingHosts.withoutBackup(map.with(disk.withReport(Disk.State.FAILED, 9, 9)), backup, unused))
+                .hasSize(3);
     }
 }

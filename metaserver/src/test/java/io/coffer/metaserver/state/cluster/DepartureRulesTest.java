@@ -7,12 +7,15 @@ import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Node.Departure;
+import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.MemoryMetadata;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -141,6 +144,44 @@ final class DepartureRulesTest {
         assertThat(needsMetaserver()).isFalse();
         depart(1, Departure.AWAITING_SUCCESSOR);
         assertThat(needsMetaserver()).isTrue();
+    }
+
+    @Test
+    void anOrderlyRemovalAndItsAcknowledgementHaveTheirBytes() {
+        NodeId node = new NodeId(new UUID(0, 0));
+
+        assertThat(HexFormat.of()
+                        .formatHex(MetadataCodec.encode(new NodeCommand.RemoveNode(node, true))
+                                .toByteArray()))
+                .isEqualTo("a201040a001001");
+        assertThat(HexFormat.of()
+                        .formatHex(MetadataCodec.encode(new NodeCommand.AcknowledgeRemoval(node, true))
+                                .toByteArray()))
+                .isEqualTo("ea1d040a001001");
+        assertThat(HexFormat.of()
+                        .formatHex(
+                                new RemovedNode(node, 5, true, true).toMessage().toByteArray()))
+                .isEqualTo("0a00100518012001");
+    }
+
+    @Test
+    void onlyANodeThatWasRemovedInOrderMayDestroyItsKeys() {
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_6));
+        NodeId leaving = nodes(1, "").getFirst().id();
+        NodeId dismissed = nodes(1, "").getLast().id();
+        metadata.tell(new NodeCommand.RemoveNode(leaving, true));
+        metadata.tell(new NodeCommand.RemoveNode(dismissed));
+
+        for (NodeId other : List.of(
+                dismissed, nodes(2, "").getFirst().id(), nodes(3, "").getFirst().id())) {
+            assertThatThrownBy(() -> metadata.tell(new NodeCommand.AcknowledgeRemoval(other, false)))
+                    .hasStackTraceContaining("has not left with its host");
+        }
+        metadata.tell(new NodeCommand.AcknowledgeRemoval(leaving, false));
+        assertThat(metadata.map().removed().get(leaving).keysDestroyed()).isFalse();
+        metadata.tell(new NodeCommand.AcknowledgeRemoval(leaving, true));
+        metadata.tell(new NodeCommand.AcknowledgeRemoval(leaving, false));
+        assertThat(metadata.map().removed().get(leaving).keysDestroyed()).isTrue();
     }
 
     private boolean needsMetaserver() {

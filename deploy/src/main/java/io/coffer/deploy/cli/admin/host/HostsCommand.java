@@ -36,6 +36,9 @@ public final class HostsCommand extends Noun {
             "Show the progress for at most this long, and fail if the work has not ended. Default: until the end at a terminal, and otherwise not at all";
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /** A running host stops its roles first, and overwrites all its metadata. */
+    private static final Duration DESTRUCTION_PATIENCE = Duration.ofMinutes(2);
+
     @Command(name = "list", description = "List the hosts.")
     int list() throws AdminFailure {
         ArrayNode hosts;
@@ -165,7 +168,8 @@ public final class HostsCommand extends Noun {
                             ? "The successor may have the same name and address."
                             : "The successor needs another name and address, because this host is running.");
             admin.print(
-                    "The cluster then moves everything to it and removes the old host, as 'coffer admin host list' shows.");
+                    "The cluster then moves everything to it and removes the old host, as 'coffer admin host list' shows."
+                            + " The old host destroys its keys only if it runs then or later, and 'coffer disk erase SERIAL' erases its drives.");
         }
         return 0;
     }
@@ -238,7 +242,7 @@ public final class HostsCommand extends Noun {
             Thread.sleep(PAUSE);
             Optional<JsonNode> now = find(client, first);
             if (now.isEmpty()) {
-                report(((ObjectNode) host).put("task", "REMOVED"));
+                report(((ObjectNode) host).put("task", "REMOVED").put("keys", awaitKeys(client, host)));
                 return;
             }
             host = now.get();
@@ -247,6 +251,35 @@ public final class HostsCommand extends Noun {
             throw new AdminFailure("the work was cancelled: " + task(host));
         }
         report(host);
+    }
+
+    /** Returns the worst state of the keys of a removed host, or UNKNOWN if the server does not tell it. */
+    private String awaitKeys(AdminClient client, JsonNode host) throws InterruptedException {
+        List<JsonNode> nodes = host.path("nodeIds").valueStream().toList();
+        long start = Ticker.SYSTEM.nanos();
+        while (true) {
+            List<String> states;
+            try {
+                states = client.list(Map.of(), "removed-nodes")
+                        .valueStream()
+                        .filter(node -> nodes.contains(node.path("nodeId")))
+                        .map(node -> text(node, "keys"))
+                        .toList();
+            } catch (AdminFailure e) {
+                return "UNKNOWN";
+            }
+            if (states.size() < nodes.size() || states.contains("KEPT")) {
+                return "KEPT";
+            }
+            if (!states.contains("PENDING")) {
+                return "DESTROYED";
+            }
+            if (text(host, "state").equals("DOWN") || Ticker.SYSTEM.nanos() - start > DESTRUCTION_PATIENCE.toNanos()) {
+                return "PENDING";
+            }
+            admin.progress(text(host, "name") + " is destroying its keys.");
+            Thread.sleep(PAUSE);
+        }
     }
 
     /** A successor may take the name, so the nodes identify the host. */
@@ -286,8 +319,20 @@ public final class HostsCommand extends Noun {
             case "AWAITING_SUCCESSOR" ->
                 name + " awaits its successor. 'coffer admin host replace " + name + "' prints a join line.";
             case "LEAVING" -> name + " is leaving the cluster. " + rest(host);
-            case "REMOVED" -> name + " was removed from the cluster.";
+            case "REMOVED" ->
+                name + " was removed from the cluster. " + keys(text(host, "keys"))
+                        + "\nBefore its drives leave, unmount them and run 'coffer disk erase SERIAL' for each.";
             default -> name + " has no maintenance, drain or replacement.";
+        };
+    }
+
+    private static String keys(String state) {
+        return switch (state) {
+            case "DESTROYED" ->
+                "It has destroyed its keys. The free blocks of its system disk may still show deleted metadata.";
+            case "PENDING" ->
+                "It has not confirmed the destruction of its keys and metadata. Start it once while it reaches the cluster, and read its log, or erase its system disk.";
+            default -> "It may still have the cluster's keys and metadata, so erase its system disk.";
         };
     }
 
@@ -301,7 +346,9 @@ public final class HostsCommand extends Noun {
             left.add(count(host.path("groups").asInt(), "metadata group"));
         }
         String obstacle = text(host, "obstacle");
-        return (left.isEmpty() ? "Nothing is left on it." : "Left: " + String.join(" and ", left) + ".")
+        return (left.isEmpty()
+                        ? "Nothing is left on it that the store needs."
+                        : "Left: " + String.join(" and ", left) + ".")
                 + (obstacle.isEmpty() ? "" : " It is blocked, because " + obstacle + ".");
     }
 

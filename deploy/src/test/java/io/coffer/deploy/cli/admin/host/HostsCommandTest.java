@@ -54,6 +54,19 @@ final class HostsCommandTest extends AdminCommandFixture {
 
         answers.put("GET /v1/hosts", "{\"items\": [" + LEAVING.replace("[\"a\"]", "[\"successor\"]") + "]}");
         assertThat(run("host", "remove", "store-1", "--wait", "1h")).isZero();
-        assertThat(out.toString()).endsWith("store-1 was removed from the cluster.\n");
+        assertThat(out.toString())
+                .contains("store-1 was removed from the cluster. It may still have the cluster's keys")
+                .endsWith("'coffer disk erase SERIAL' for each.\n");
+
+        answers.put("GET /v1/removed-nodes", "{\"items\": [{\"nodeId\": \"a\", \"keys\": \"PENDING\"}]}");
+        answers.put("POST /v1/hosts/store-1/remove", LEAVING.replace("UP", "DOWN"));
+        assertThat(run("host", "remove", "store-1", "--wait", "1h")).isZero();
+        assertThat(out.toString())
+                .contains("It has not confirmed the destruction")
+                .doesNotContain("has destroyed");
+
+        answers.put("GET /v1/removed-nodes", "{\"items\": [{\"nodeId\": \"a\", \"keys\": \"DESTROYED\"}]}");
+        assertThat(run("host", "remove", "store-1", "--wait", "1h")).isZero();
+        assertThat(out.toString()).contains("It has destroyed its keys.");
     }
 }

@@ -1,9 +1,11 @@
 package io.coffer.gateway.feature.host;
 
+import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Host;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
@@ -54,11 +56,12 @@ public final class Drains {
     /** The progress of the disks that are being drained, or that hold members of another class. */
     public List<Progress> all(ClusterMap map) throws RequestException {
         DrainForecast forecast = forecast(map);
+        DiskBackupState backup = backup(map);
         List<Progress> all = new ArrayList<>();
         for (Disk disk : map.disks().values()) {
             if (map.isDraining(disk.id()) || !leaving(map, disk).isEmpty()) {
-                Progress moved = progress(map, forecast, disk);
-                all.add(moved.volumes() == 0 ? erasure(disk) : moved);
+                Progress moved = progress(map, forecast, backup, disk);
+                all.add(moved.volumes() == 0 && !moved.erasing() ? erasure(disk) : moved);
             }
         }
         return all;
@@ -82,17 +85,35 @@ public final class Drains {
         return RepairSurvey.ask(map, statuses).drains(map);
     }
 
-    Progress progress(ClusterMap map, DrainForecast forecast, Disk disk) {
+    /** The state of the backup on the data disks, as far as a drain waits for it. */
+    DiskBackupState backup(ClusterMap map) throws RequestException {
+        return map.disks().keySet().stream().anyMatch(map::isDraining) && metadata.hasReached(KnownVersions.RELEASE_0_6)
+                ? DiskBackupState.in(metadata).read().value()
+                : DiskBackupState.NONE;
+    }
+
+    Progress progress(ClusterMap map, DrainForecast forecast, DiskBackupState backup, Disk disk) {
         List<Volume> left = leaving(map, disk);
         Optional<String> obstacle = left.isEmpty()
-                ? metadataObstacle(disk)
+                ? metadataObstacle(disk).or(() -> backupObstacle(map, backup, disk))
                 : forecast.obstacle(disk::equals).or(() -> absences(map, left));
         return new Progress(
                 disk,
                 left.size(),
                 left.stream().mapToLong(forecast::memberBytes).sum(),
                 obstacle,
-                false);
+                left.isEmpty() && backup.mayBeOn(disk.id()));
+    }
+
+    private static Optional<String> backupObstacle(ClusterMap map, DiskBackupState backup, Disk disk) {
+        if (backup.holdsBack(map, disk)) {
+            return Optional.of(backup.problem())
+                    .filter(problem -> !problem.isEmpty())
+                    .map(problem -> "the backup on the data disks has to leave first, but " + problem);
+        }
+        return Optional.of(
+                        "the disk cannot be written, so its part of the metadata backup is not destroyed: bring it back, or remove and erase it")
+                .filter(_ -> backup.mayBeOn(disk.id()));
     }
 
     /** All volumes of a disk that is being drained, or else those of another class. */
@@ -192,6 +213,11 @@ public final class Drains {
                     : unfinished(erasure(disk));
             if (need.isPresent()) {
                 throw new HostException(Reason.IN_USE, need.get());
+            }
+            if (backup(map).holdsBack(map, disk)) {
+                throw new HostException(
+                        Reason.IN_USE,
+                        "the drain of this disk has not finished, because its part of the metadata backup is not destroyed yet: wait until 'coffer admin disk drains' shows it as EMPTY");
             }
         }
         metadata.submit(new NodeCommand.RemoveDisk(disk.id()));

@@ -15,7 +15,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
  */
 public record HostChanges(MetadataService metadata, Drains drains, Metaservers metaservers) {
 
-    public HostSurvey survey(ClusterMap map) {
+    public HostSurvey survey(ClusterMap map) throws RequestException {
         return new HostSurvey(map, drains);
     }
 

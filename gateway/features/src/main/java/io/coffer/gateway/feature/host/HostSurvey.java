@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.host;
 
+import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.GroupMoves;
 import io.coffer.common.cluster.Host;
@@ -7,6 +8,7 @@ import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.placement.DrainForecast;
+import io.coffer.gateway.core.error.RequestException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class HostSurvey {
     private final ClusterMap map;
     private final Drains drains;
+    private final DiskBackupState backup;
 
     /** Null until a host is drained, because it asks all dataservers. */
     private @Nullable DrainForecast forecast;
@@ -29,9 +32,10 @@ public final class HostSurvey {
     public record Status(
             String task, long maintenanceUntilMillis, int volumes, int groups, long leftBytes, String obstacle) {}
 
-    HostSurvey(ClusterMap map, Drains drains) {
+    HostSurvey(ClusterMap map, Drains drains) throws RequestException {
         this.map = map;
         this.drains = drains;
+        this.backup = drains.backup(map);
     }
 
     public Status status(Host host) {
@@ -41,11 +45,13 @@ public final class HostSurvey {
                 .mapToLong(Node::maintenanceUntilMillis)
                 .max()
                 .orElse(0);
-        String task = task(host, volumes == 0 && groups == 0, maintenance != 0);
+        boolean hasBackup = host.disks().stream().anyMatch(disk -> backup.holdsBack(map, disk));
+        String task = task(host, volumes == 0 && groups == 0 && !hasBackup, maintenance != 0);
         boolean empties = task.equals("DRAINING") || task.equals("LEAVING");
         List<Drains.Progress> left = empties
                 ? host.disks().stream()
-                        .map(disk -> drains.progress(map, forecast(), disk))
+                        .map(disk -> drains.progress(
+                                map, forecast(), backup.holdsBack(map, disk) ? backup : DiskBackupState.NONE, disk))
                         .toList()
                 : List.of();
         return new Status(

@@ -65,7 +65,15 @@ final class DiskBackupHealthTest extends OperatorsFixture {
         long generation = gateway.diskBackups().keys().orElseThrow().generation();
         gateway.diskBackups()
                 .changeState(_ -> new DiskBackupState(
-                        Optional.empty(), generation, List.of(), Map.of(), taken, verified, behindSince, problem));
+                        Optional.empty(),
+                        generation,
+                        List.of(),
+                        Map.of(),
+                        taken,
+                        verified,
+                        behindSince,
+                        problem,
+                        List.of()));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
@@ -28,6 +29,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -420,5 +422,44 @@ final class DrainRoutesTest extends AdminFixture {
         assertThat(classes()).containsOnly("default");
         assertThat(setClass(1, "flash", "?force=true&with=" + disk(4)).text()).contains("needs 3 hosts");
         assertThat(classes()).containsExactly("flash", "flash", "default", "default", "default");
+    }
+
+    @Test
+    void aDrainEndsOnlyWhenTheBackupOnTheDiskIsDestroyed() throws Exception {
+        dataservers(4);
+        volume(1, "replica-3", 2, 3, 4);
+        noteBackup("", List.of());
+        done(post("disks/" + disk(1) + "/drain"));
+        assertThat(drain().get("state").asString()).isEqualTo("MOVING");
+        conflict(run("DELETE", "/v1/disks/" + disk(1), ""), "InUse", "is not destroyed yet");
+        noteBackup("a disk is full", List.of());
+        assertThat(drain().get("obstacle").asString()).endsWith("has to leave first, but a disk is full");
+        stop(1, Node.State.DOWN);
+        assertThat(drain().get("obstacle").asString()).contains("cannot be written");
+
+        noteBackup("", List.of(disk(1)));
+        assertThat(drain().get("state").asString()).isEqualTo("EMPTY");
+        stop(1, Node.State.UP);
+        done(run("DELETE", "/v1/disks/" + disk(1), ""));
+    }
+
+    @Test
+    void theRemovedNodesAreListedWithTheStateOfTheirKeys() {
+        dataservers(3);
+        group.tell(new NodeCommand.RemoveNode(nodeId(1)));
+        group.tell(new NodeCommand.RemoveNode(nodeId(2), true));
+        group.tell(new NodeCommand.RemoveNode(nodeId(3), true));
+        group.tell(new NodeCommand.AcknowledgeRemoval(nodeId(3), true));
+
+        assertThat(ok("GET", "/v1/removed-nodes", "").path("items"))
+                .map(node ->
+                        node.path("nodeId").asString() + " " + node.path("keys").asString())
+                .containsExactlyInAnyOrder(nodeId(1) + " KEPT", nodeId(2) + " PENDING", nodeId(3) + " DESTROYED");
+    }
+
+    private void noteBackup(String problem, List<DiskId> cleared) throws Exception {
+        gateway.diskBackups()
+                .changeState(_ -> new DiskBackupState(
+                        Optional.of(nodeId(9)), 1, List.of(disk(2)), Map.of(), 1, 1, 0, problem, cleared));
     }
 }

@@ -32,7 +32,7 @@ final class DrainOperations {
             String path,
 
             @Meaning(
-                    "MOVING, BLOCKED or EMPTY. An empty disk holds nothing that the store needs, and gets nothing new.")
+                    "MOVING, BLOCKED or EMPTY. An empty disk holds nothing that the store needs and no key, and gets nothing new.")
             String state,
 
             @Meaning("The volumes that still need the disk.")

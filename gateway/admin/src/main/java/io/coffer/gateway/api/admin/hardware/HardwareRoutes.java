@@ -66,6 +66,12 @@ public final class HardwareRoutes {
                 route("ListNodes", "GET nodes", READ_ONLY, "Lists the nodes.")
                         .lists(ListedNode.class, nodes::listNodes),
                 route(
+                                "ListRemovedNodes",
+                                "GET removed-nodes",
+                                READ_ONLY,
+                                "Lists the removed nodes, and whether they have destroyed their keys.")
+                        .lists(NodeOperations.ListedRemoval.class, nodes::listRemoved),
+                route(
                                 "GiveUpNode",
                                 "POST nodes/{node}/lost",
                                 OPERATIONS,

@@ -1,12 +1,15 @@
 package io.coffer.gateway.api.admin.hardware;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Comparator;
@@ -23,6 +26,23 @@ final class NodeOperations {
         return Page.all(metadata.clusterMap().nodes().values().stream()
                 .map(ListedNode::of)
                 .sorted(Comparator.comparing(node -> node.role() + " " + node.name()))
+                .toList());
+    }
+
+    record ListedRemoval(
+            String nodeId,
+            String removed,
+
+            @Meaning("DESTROYED; PENDING while a node that has left with its host has not reported that; or else KEPT.")
+            String keys) {}
+
+    Page<ListedRemoval> listRemoved(AdminRequest request) throws RefusedException, RequestException {
+        return Page.all(metadata.clusterMap().removed().values().stream()
+                .sorted(Comparator.comparingLong(RemovedNode::removedMillis))
+                .map(node -> new ListedRemoval(
+                        node.id().toString(),
+                        Times.textOrNever(node.removedMillis()),
+                        node.keysDestroyed() ? "DESTROYED" : node.inOrder() ? "PENDING" : "KEPT"))
                 .toList());
     }
 
