@@ -10,6 +10,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.GivenFile;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.HostDefaults;
@@ -59,6 +60,25 @@ sealed interface ClusterDisks extends AutoCloseable {
     }
 
     List<Known> list() throws SetupException, InterruptedException;
+
+    /** The reason why the store may need a disk of any of its hosts; empty if the disk is empty, rebuilt or removed. */
+    Optional<String> need(DiskIdentity disk) throws SetupException, InterruptedException;
+
+    /** @param isGivenUp whether it is being drained, or was declared lost */
+    private static Optional<String> need(String path, boolean isGivenUp, int volumes, int unreadable) {
+        if (unreadable > 0) {
+            return Optional.of("it may hold the last copies of some data");
+        }
+        return isGivenUp && (volumes == 0 || path.isEmpty())
+                ? Optional.empty()
+                : Optional.of("the store still counts on it as " + path
+                        + ", until 'coffer disk add --replace' has taken it out");
+    }
+
+    private static Optional<String> foreign(DiskIdentity disk) {
+        return Optional.of(
+                "it is a disk of the store " + disk.cluster() + ", from a node that this host's store does not list");
+    }
 
     /** The classes of the disks of all hosts. */
     List<DiskClass> classes() throws SetupException, InterruptedException;
@@ -187,6 +207,32 @@ sealed interface ClusterDisks extends AutoCloseable {
             }
         }
 
+        @Override
+        public Optional<String> need(DiskIdentity identity) throws SetupException {
+            try {
+                List<JsonNode> disks =
+                        admin.list(Map.of(), "disks").valueStream().toList();
+                for (JsonNode disk : disks) {
+                    if (disk.path("diskId").asString().equals(identity.disk().toString())) {
+                        String path = disk.path("path").asString();
+                        return ClusterDisks.need(
+                                path,
+                                path.isEmpty() || disk.path("draining").asBoolean(),
+                                disk.path("volumes").asInt(),
+                                disk.path("unreadableVolumes").asInt());
+                    }
+                }
+                return disks.stream()
+                                .anyMatch(disk -> disk.path("nodeId")
+                                        .asString()
+                                        .equals(identity.node().toString()))
+                        ? Optional.empty()
+                        : foreign(identity);
+            } catch (AdminFailure e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
+        }
+
         private static DiskClass classOf(JsonNode disk) {
             return DiskClass.fromStored(disk.path("diskClass").asString(""));
         }
@@ -241,9 +287,7 @@ sealed interface ClusterDisks extends AutoCloseable {
                                 disk.state(),
                                 map.isDraining(disk.id()),
                                 map.volumesOn(disk.id()).size(),
-                                (int) map.volumesOn(disk.id()).stream()
-                                        .filter(volume -> !RepairStatus.isReadable(map, volume))
-                                        .count()))
+                                unreadable(map, disk)))
                         .toList();
             } catch (IOException e) {
                 throw new SetupException(String.valueOf(e.getMessage()));
@@ -273,6 +317,30 @@ sealed interface ClusterDisks extends AutoCloseable {
         public List<DiskClass> classes() throws SetupException, InterruptedException {
             try {
                 return voice.map().diskClasses();
+            } catch (IOException e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
+        }
+
+        private static int unreadable(ClusterMap map, Disk disk) {
+            return (int) map.volumesOn(disk.id()).stream()
+                    .filter(volume -> !RepairStatus.isReadable(map, volume))
+                    .count();
+        }
+
+        @Override
+        public Optional<String> need(DiskIdentity identity) throws SetupException, InterruptedException {
+            try {
+                ClusterMap map = voice.map();
+                Disk disk = map.disks().get(identity.disk());
+                if (disk == null) {
+                    return map.nodes().containsKey(identity.node()) ? Optional.empty() : foreign(identity);
+                }
+                return ClusterDisks.need(
+                        disk.path(),
+                        disk.path().isEmpty() || map.isDraining(disk.id()),
+                        map.volumesOn(disk.id()).size(),
+                        unreadable(map, disk));
             } catch (IOException e) {
                 throw new SetupException(String.valueOf(e.getMessage()));
             }

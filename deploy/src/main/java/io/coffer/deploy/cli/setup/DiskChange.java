@@ -354,6 +354,12 @@ final class DiskChange {
                 return;
             }
         }
+        String serial = survey.serialAt(old)
+                .or(() -> there.stream()
+                        .map(ClusterDisks.Known::serial)
+                        .filter(text -> !text.isEmpty())
+                        .findFirst())
+                .orElse("SERIAL");
         dialogue.change("Taking " + old + " out of the configuration and /etc/fstab, and unmounting it");
         unit.disallow(old);
         formatter.unlist(old);
@@ -377,6 +383,10 @@ final class DiskChange {
             dialogue.document().put("old", "removed");
             dialogue.say(old + " is removed, and its drive can be pulled.");
         }
+        dialogue.say(
+                holdsLastCopies(there, old)
+                        ? "Keep its drive, because some objects cannot be read without it."
+                        : "Before the drive leaves, 'coffer disk erase " + serial + "' erases it.");
     }
 
     private boolean takeOutIfEmpty(ClusterDisks.Known disk) throws SetupException {

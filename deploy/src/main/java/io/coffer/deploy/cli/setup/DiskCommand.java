@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /** {@code coffer disk}. */
 @Command(
         name = "disk",
-        description = "Add or replace a disk of this host, whereas 'admin disk' manages those of all hosts.",
+        description = "Add, replace or erase a disk of this host, whereas 'admin disk' manages those of all hosts.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = DiskAddCommand.class)
+        subcommands = {DiskAddCommand.class, DiskEraseCommand.class})
 public final class DiskCommand extends CommandFamily {}

@@ -236,6 +236,15 @@ final class DiskFormatter {
         }
     }
 
+    /**
+     * A command that opens the whole disk exclusively, and so fails if any partition is in use. lsblk does not show the mounts of containers, ZFS
+     * pools, or the further disks of a btrfs. Without a filter that excludes the partition table, even this trial would make the kernel drop the
+     * partitions and read them again.
+     */
+    static List<String> exclusiveTrial(BlockDevice device) {
+        return List.of("wipefs", "--all", "--no-act", "--types", "swap", device.path());
+    }
+
     private void format(BlockDevice device, String uuid, boolean wipe) throws SetupException, InterruptedException {
         Programs programs = machine.programs();
         boolean xfs = programs.attempt(List.of("mkfs.xfs", "-V")).exitCode() == 0;
@@ -243,10 +252,7 @@ final class DiskFormatter {
             throw new SetupException("neither mkfs.xfs nor mkfs.ext4 is on the PATH: install xfsprogs");
         }
         if (wipe) {
-            // This opens the whole disk exclusively, and so fails if any partition is in use. lsblk does not show the
-            // mounts of containers, ZFS pools, or the further disks of a btrfs. Without a filter that excludes the
-            // partition table, even this trial would make the kernel drop the partitions and read them again.
-            programs.run("wipefs", "--all", "--no-act", "--types", "swap", device.path());
+            programs.run(exclusiveTrial(device).toArray(String[]::new));
             for (BlockDevice part : device.tree().toList().reversed()) {
                 programs.run("wipefs", "--all", part.path());
             }

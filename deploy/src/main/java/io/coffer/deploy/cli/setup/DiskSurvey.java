@@ -106,6 +106,15 @@ final class DiskSurvey {
                 .toList();
     }
 
+    /** The serial number of the drive that is mounted at a path. */
+    Optional<String> serialAt(Path mountPoint) {
+        return devices.stream()
+                .filter(device -> device.allMountPoints().contains(mountPoint.toString()))
+                .map(BlockDevice::serial)
+                .filter(serial -> !serial.isEmpty())
+                .findFirst();
+    }
+
     boolean hasBlankDisk() {
         return devices.stream()
                 .anyMatch(device -> device.isBlank() && !device.serial().isEmpty());

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The disks of a reinstalled host that have the data of a cluster. Finding them changes none, and using them formats none. */
 final class FoundDisks {
@@ -82,24 +81,15 @@ final class FoundDisks {
             dialogue.warn("disks", "only root can see whether " + device.path() + " has data");
             return;
         }
-        Path at = Files.createTempDirectory(machine.path("/run"), "coffer-disk");
-        Programs.Result mount = machine.programs()
-                .attempt(Stream.concat(Programs.LOOK.stream(), Stream.of(device.path(), at.toString()))
-                        .toList());
-        try {
-            if (mount.exitCode() == 0) {
-                read(Optional.of(device), Optional.empty(), at);
+        try (Peek peek = Peek.at(machine, device)) {
+            if (peek.problem().isEmpty()) {
+                read(Optional.of(device), Optional.empty(), peek.directory());
             } else {
                 dialogue.warn(
                         "disks",
                         device.path() + " cannot be mounted, and is left out: "
-                                + mount.errors().strip().lines().findFirst().orElse(""));
+                                + peek.problem().get());
             }
-        } finally {
-            if (mount.exitCode() == 0) {
-                machine.programs().run("umount", at.toString());
-            }
-            Files.delete(at);
         }
     }
 

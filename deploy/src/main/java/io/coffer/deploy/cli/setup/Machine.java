@@ -140,7 +140,7 @@ record Machine(
             return RealFileSystem.at(path("/run")).lock("coffer-setup.lock");
         } catch (AlreadyLockedException e) {
             throw new SetupException(
-                    "another 'coffer setup', 'coffer join', 'coffer recover' or 'coffer disk add' is running on this host");
+                    "another 'coffer setup', 'coffer join', 'coffer recover' or 'coffer disk' is running on this host");
         }
     }
 }

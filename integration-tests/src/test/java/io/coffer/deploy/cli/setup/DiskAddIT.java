@@ -206,10 +206,13 @@ final class DiskAddIT {
                 .until(() ->
                         host.admin(environment, "disk", "drains").toString().contains("EMPTY"));
 
-        assertThat(succeed(host.add("--yes", "--replace", "C"))).contains("its drive can be pulled");
+        assertThat(succeed(host.add("--yes", "--replace", "C")))
+                .contains("its drive can be pulled", "'coffer disk erase C'");
 
         awaitWhole(host, "1 HEALTHY", "2 HEALTHY");
         patiently().until(() -> !host.holds("C"));
+        assertThat(host.erase("--yes", "--force", "A").err()).contains("it is mounted at");
+        assertThat(succeed(host.erase("--yes", "C"))).contains("nothing that is still needed");
     }
 
     private void aPathThatCannotBeUsedRaisesAnAlarm(LoopHost host) throws Exception {

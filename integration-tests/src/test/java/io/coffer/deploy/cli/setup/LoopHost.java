@@ -66,9 +66,13 @@ final class LoopHost {
     }
 
     void plug(String... serials) throws IOException, SetupException, InterruptedException {
+        plug(4L << 30, serials);
+    }
+
+    void plug(long bytes, String... serials) throws IOException, SetupException, InterruptedException {
         for (String serial : serials) {
             try (RandomAccessFile image = new RandomAccessFile(path(serial).toFile(), "rw")) {
-                image.setLength(4L << 30);
+                image.setLength(bytes);
             }
             devices.put(
                     serial, REAL.run("losetup", "--find", "--show", path(serial).toString()));
@@ -102,6 +106,14 @@ final class LoopHost {
         return run;
     }
 
+    Run erase(String... options) {
+        return run(new CommandLine(new DiskEraseCommand(machine())), options);
+    }
+
+    String device(String serial) {
+        return devices.getOrDefault(serial, "");
+    }
+
     JsonNode admin(Map<String, String> environment, String... words) {
         String[] all = Stream.concat(Stream.of(words), Stream.of("--json")).toArray(String[]::new);
         Run run = run(
@@ -132,7 +144,7 @@ final class LoopHost {
                 case "lsblk" -> new Programs.Result(0, listed(command), "");
                 case "systemctl" -> new Programs.Result(0, systemctl(line), "");
                 case "journalctl" -> new Programs.Result(0, Files.readString(path("log")), "");
-                case "mount", "umount", "wipefs", "mkfs.xfs" -> REAL.attempt(command);
+                case "mount", "umount", "wipefs", "mkfs.xfs", "blkdiscard" -> REAL.attempt(command);
                 default -> new Programs.Result(0, "", "");
             };
         } catch (IOException e) {
