@@ -1,20 +1,24 @@
 package io.coffer.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnCluster;
+import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,16 +46,75 @@ class ArchivedBackupsIT {
     @MethodSource("nodes")
     void aSingleNodeIsRestored(String name) throws Exception {
         try (ArchivedStore store = ArchivedStore.unpack(name, scratch)) {
-            for (Path raft : store.raftDirectories()) {
-                RealFileSystem.at(raft.getParent().getParent()).deleteRecursively("meta");
-            }
-            restore(
-                    store,
-                    store.directory().resolve(ArchivedStore.BACKUP),
-                    store.directory().resolve(ArchivedStore.PASSPHRASE));
+            restoreSingleNode(store);
             store.launch(CofferCommand.program());
             Migration.requireServing(store);
         }
+    }
+
+    @Test
+    void aBackupOfPlaintextIsRestoredFromTheEncryptedCopies() throws Exception {
+        try (ArchivedStore store = ArchivedStore.unpack("0.5.0/node/stopped", scratch)) {
+            store.launch(CofferCommand.program());
+            store.awaitReady(store.names());
+            double before = liveBytes(store);
+            try (Store client = store.client()) {
+                await().atMost(ArchivedStore.PATIENCE)
+                        .untilAsserted(
+                                () -> new TestData(client, store.facts()).send("POST", "upgrade/finish", Map.of()));
+            }
+            awaitEncryption(store);
+            double withCopies = liveBytes(store);
+            store.stop();
+
+            // The grace of the replaced plaintext has ended by then.
+            store.setAge(Duration.ofHours(2));
+            store.launch(CofferCommand.program(), store.names(), Map.of("COFFER_BACKUP_KEEP_DELETED", "0s"));
+            store.awaitReady(store.names());
+            await().atMost(ArchivedStore.PATIENCE).until(() -> liveBytes(store) < (before + withCopies) / 2);
+            store.stop();
+
+            store.setAge(Duration.ofHours(3));
+            assertThat(restoreSingleNode(store)).contains("cannot be rolled back");
+            store.launch(CofferCommand.program());
+            store.awaitReady(store.names());
+            awaitEncryption(store);
+            store.allowEncryption();
+            Migration.requireServing(store);
+        }
+    }
+
+    private static void awaitEncryption(ArchivedStore store) {
+        try (Store client = store.client()) {
+            TestData data = new TestData(client, store.facts());
+            // The job yields to requests.
+            await().atMost(ArchivedStore.PATIENCE)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(
+                            () -> assertThat(data.get("encryption").toString()).contains("\"objects\":\"ENCRYPTED\""));
+        }
+    }
+
+    private static double liveBytes(ArchivedStore store) {
+        try (Store client = store.client()) {
+            return client.admin("GET", "/metrics")
+                    .send()
+                    .text()
+                    .lines()
+                    .filter(line -> line.startsWith("coffer_disk_live_bytes"))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .sum();
+        }
+    }
+
+    private String restoreSingleNode(ArchivedStore store) throws Exception {
+        for (Path raft : store.raftDirectories()) {
+            RealFileSystem.at(raft.getParent().getParent()).deleteRecursively("meta");
+        }
+        return restore(
+                store,
+                store.directory().resolve(ArchivedStore.BACKUP),
+                store.directory().resolve(ArchivedStore.PASSPHRASE));
     }
 
     @ParameterizedTest
@@ -106,7 +169,7 @@ class ArchivedBackupsIT {
         Migration.requireServing(store);
     }
 
-    private void restore(ArchivedStore store, Path backup, Path key) throws Exception {
+    private String restore(ArchivedStore store, Path backup, Path key) throws Exception {
         String role = store.role(store.names().getFirst());
         List<String> command = new ArrayList<>(
                 List.of("restore", backup.toString(), "--key-file", key.toString(), "--config", role + ".yaml"));
@@ -120,6 +183,8 @@ class ArchivedBackupsIT {
             assertThat(store.raftDirectories()).isEmpty();
             command.add("--migrate");
         }
-        assertThat(store.run(command)).containsPattern(COMPLETE);
+        String report = store.run(command);
+        assertThat(report).containsPattern(COMPLETE);
+        return report;
     }
 }

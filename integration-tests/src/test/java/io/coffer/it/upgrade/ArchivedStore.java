@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +61,7 @@ final class ArchivedStore implements AutoCloseable {
     private final List<Process> started = new ArrayList<>();
     private final Webhook webhook;
     private Duration clockError = Duration.ZERO;
+    private UnaryOperator<String> compared = UnaryOperator.identity();
 
     /** @param scratch gets the hosts file and the logs */
     ArchivedStore(Path directory, Path scratch) throws IOException {
@@ -281,11 +283,18 @@ final class ArchivedStore implements AutoCloseable {
         return lines;
     }
 
+    /** From now on, objects that the archived release stored as plaintext may answer with SSE-S3. */
+    void allowEncryption() {
+        compared = OneOfEach::withoutSseS3;
+    }
+
     /** Requires the answers that the archived release gave. */
     void requireAnswers(Store client) throws IOException {
         for (String name : words("answers")) {
-            assertThat(OneOfEach.answers(client, name))
-                    .containsExactlyElementsOf(Files.readAllLines(directory.resolve(name + ".answers")));
+            assertThat(OneOfEach.answers(client, name).stream().map(compared))
+                    .containsExactlyElementsOf(Files.readAllLines(directory.resolve(name + ".answers")).stream()
+                            .map(compared)
+                            .toList());
         }
     }
 
