@@ -241,17 +241,19 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     }
 
     /**
-     * The three lines that somebody sees first who starts Coffer for the first time. Only a terminal gets the secret, because other output ends in logs.
+     * The lines that the first start prints. Only a terminal gets the pair, because other output ends in logs.
      *
      * @param kept the file that has the pair
      * @param next a command to try next
      */
     public List<String> introduction(File kept, String next, boolean isTerminal) {
-        return List.of(
-                "root access key: " + accessKey,
-                isTerminal ? "root secret key: " + secretKey : "the root secret key is shown only at a terminal",
-                (isTerminal ? "(shown once; kept in " : "(both are kept in ") + kept.getAbsolutePath()
-                        + ") try next, with the two in AWS_ACCESS_KEY_ID and" + " AWS_SECRET_ACCESS_KEY: " + next);
+        String advice = " try next, with the two in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY: " + next;
+        return isTerminal
+                ? List.of(
+                        "root access key: " + accessKey,
+                        "root secret key: " + secretKey,
+                        "(shown once; kept in " + kept.getAbsolutePath() + ")" + advice)
+                : List.of("the root access key and its secret are in " + kept.getAbsolutePath() + ";" + advice);
     }
 
     /** A command that stores something at an S3 endpoint, for who has just made one. */

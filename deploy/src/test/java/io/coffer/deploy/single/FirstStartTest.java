@@ -111,7 +111,7 @@ final class FirstStartTest {
                         "\n",
                         new RootCredentials("AKIA", "hidden", true)
                                 .introduction(new File("/data/keys/root"), "ls", false)))
-                .contains("AKIA", "/data/keys/root")
+                .contains("/data/keys/root")
                 .doesNotContain("hidden");
     }
 

@@ -80,9 +80,7 @@ class LostMetadataIT {
             Path file = directory.resolve("keys/root");
             RootCredentials kept =
                     RootCredentials.parse(Files.readAllBytes(file)).orElseThrow();
-            assertThat(store.output())
-                    .contains("root access key: " + kept.accessKey(), file.toString())
-                    .doesNotContain(kept.secretKey());
+            assertThat(store.output()).contains(file.toString()).doesNotContain(kept.secretKey());
         }
     }
 
@@ -94,7 +92,7 @@ class LostMetadataIT {
         try (StoreProcess store = StoreProcess.start(List.of(directory), noKeys)) {
             assertThat(store.output())
                     .contains("keeps its key " + StoreProcess.ACCESS_KEY)
-                    .doesNotContain("root access key: ");
+                    .doesNotContain("the root access key and its secret");
         }
     }
 
