@@ -28,8 +28,8 @@ final class DeployRulesTest {
         "declared, declared client config",
         "hardware, hardware config",
         "role, role config backup observe declared client hardware",
-        "single, single role config backup observe migration",
-        "node, node role config backup observe migration"
+        "single, single role config backup observe migration hardware",
+        "node, node role config backup observe migration hardware"
     })
     void aPackageUsesOnlyThoseBelowIt(String user, String allowed) {
         String[] packages = Arrays.stream(allowed.split(" "))

@@ -22,7 +22,6 @@ import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,9 +157,8 @@ public final class KeyVersions {
     public StoredVersion dated(StoredVersion version) {
         Stamp stamp = scope.stamp();
         Provenance provenance = version.provenance();
-        boolean followsReplica =
-                TimeUnit.MICROSECONDS.toMillis(version.sequence()) - stamp.nowMillis() > TrustedTime.MAX_SKEW.toMillis()
-                        && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6);
+        boolean followsReplica = version.sequence() / 1000 - stamp.nowMillis() > TrustedTime.MAX_SKEW.toMillis()
+                && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6);
         if (followsReplica) {
             return version.withProvenance(
                     provenance.withArrival(stamp.nowMillis()).dated(stamp.dateMillis()));
