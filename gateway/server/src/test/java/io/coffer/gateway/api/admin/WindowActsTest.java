@@ -159,6 +159,18 @@ final class WindowActsTest extends ActsFixture {
     }
 
     @Test
+    void aRequestForApprovalDoesNotStoreAPurgeHook() {
+        requireApprovals();
+        call("PATCH profile {'switches':{'s3.recovery-window-days':'14'}}");
+
+        String id = ask("PUT profile {'switches':{'delivery.purge-hook':'https://cdn.test/k3y'}}");
+
+        assertThat(call("GET approvals/" + id).toString())
+                .contains("purge-hook")
+                .doesNotContain("k3y");
+    }
+
+    @Test
     void aWindowThatIsLengthenedDuringAFreeCallStays() {
         requireApprovals();
         justBefore(WindowCommand.SetWindow.class, () -> call("PUT buckets/backups/window {'length':'9h'}"));

@@ -14,6 +14,7 @@ import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
+import io.coffer.gateway.core.switches.Switch;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,7 +157,9 @@ public final class AdminRequest {
             }
         }
         givenValues().forEach((name, value) -> {
-            if (!value.isEmpty()) {
+            if (name.endsWith(Switch.PURGE_HOOK.name()) && !value.equals("(empty)")) {
+                shown.put(name, Redaction.HIDDEN);
+            } else if (!value.isEmpty()) {
                 shown.put(name, REAL_USER_INFO.matcher(value).replaceAll("//" + Redaction.HIDDEN + '@'));
             }
         });
