@@ -35,7 +35,7 @@ public final class EarlierRelease {
     private EarlierRelease() {}
 
     /** Where its {@code ./coffer} is. Skips the test, and says why, if the clone doesn't have the commit. */
-    static synchronized Path program() throws IOException, InterruptedException {
+    public static synchronized Path program() throws IOException, InterruptedException {
         Path release = cache().resolve(COMMIT);
         if (!Files.exists(release.resolve("deploy/target/coffer.jar"))) {
             build(release);
