@@ -132,7 +132,7 @@ final class RootWrapping {
     }
 
     /**
-     * Moves the master keys to this process's first encryption key, if all gateways have it. The built-in keys are rotated in the same write, because
+     * Moves the master keys to this process's first encryption key, if all gateways have it. They are rotated in the same write, because
      * logs and backups keep their versions under the former key.
      *
      * @return the gateways for which it has to wait
@@ -173,7 +173,28 @@ final class RootWrapping {
         return rewrap(_ -> true);
     }
 
+    /** An operator can destroy a former key, but not the cluster key. So when that is left, the accounts' keys are rotated too if there is room. */
     private int rewrap(Predicate<MasterKey.Version> which) throws RequestException, KeyStoreException {
+        String builtIn = roots.keys().getLast().name();
+        try {
+            return rewrap(
+                    which,
+                    key -> BuiltInKey.isOne(key)
+                            ? BuiltInKey.isDefault(key)
+                            : key.newest().root().equals(builtIn));
+        } catch (KeyStoreException e) {
+            if (e.reason() != Reason.FULL) {
+                throw e;
+            }
+            int rewrapped = rewrap(which, BuiltInKey::isDefault);
+            LOG.warn("the key store has no room to rotate all master keys, so the cluster key still opens later objects"
+                    + " under the keys of accounts: rotate the important ones with 'coffer admin kms key rotate'");
+            return rewrapped;
+        }
+    }
+
+    private int rewrap(Predicate<MasterKey.Version> which, Predicate<MasterKey> rotates)
+            throws RequestException, KeyStoreException {
         RootKey first = roots.keys().getFirst();
         Set<String> done = new HashSet<>();
         document.change(keys -> {
@@ -189,7 +210,7 @@ final class RootWrapping {
                         versions.add(version);
                     }
                 }
-                if (BuiltInKey.isDefault(key) && isMovable(key.newest())) {
+                if (rotates.test(key) && isMovable(key.newest())) {
                     versions.add(version(first, key.id(), key.newest().number() + 1, clock.millis()));
                 }
                 all.add(key.withVersions(versions));

@@ -10,6 +10,7 @@ import io.coffer.common.job.JobException;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.encryption.KeyStoreCodec;
+import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.relay.NotListeningException;
 import io.coffer.common.relay.Relay;
@@ -151,8 +152,9 @@ class KeyStoreWatchTest {
         assertThat(a.watch.waiting()).isEmpty();
         assertThat(rootsInUse()).containsExactly(given.name());
         assertThat(stored())
-                .as("each built-in key is rotated once")
-                .allMatch(key -> key.newest().number() == 2);
+                .as("each key is rotated once")
+                .extracting(key -> key.newest().number())
+                .containsExactly(2, 2, 3);
         List<MasterKey.Version> versions = stored().getFirst().versions();
         assertThat(c.store.rootWrapping().unwrap(first.id(), versions.getFirst()))
                 .isEqualTo(material);
@@ -179,6 +181,27 @@ class KeyStoreWatchTest {
         new Gateway("b", next, given);
         checkAll();
         assertThat(rootsInUse()).containsExactly(next.name());
+        assertThat(stored()).extracting(key -> key.newest().number()).containsExactly(2, 1);
+    }
+
+    @Test
+    void aKeyStoreWithoutRoomToRotateEveryKeyIsStillTakenOver() throws Exception {
+        KeyStore store = new Gateway("a").store;
+        List<MasterKey> keys = new ArrayList<>(List.of(store.builtIn(BuiltInKey.STORE)));
+        int bytes = 0;
+        while (bytes < 240 << 10) {
+            UUID id = UUID.randomUUID();
+            List<MasterKey.Version> one = List.of(store.rootWrapping().version(builtIn, id, 1, 0));
+            keys.add(new MasterKey(id, ACCOUNT, "r", "d".repeat(200), "", true, 0, one, 1, KeyUsers.ANYBODY));
+            bytes += KeyStoreCodec.encode(List.of(keys.getLast())).remaining();
+        }
+        metadata.given().document(ValueNames.KEY_STORE, KeyStoreCodec.encode(keys));
+
+        new Gateway("a", given);
+        checkAll();
+        assertThat(rootsInUse()).containsExactly(given.name());
+        assertThat(stored().getFirst().versions()).hasSize(2);
+        assertThat(stored().getLast().versions()).hasSize(1);
     }
 
     @Test
