@@ -13,10 +13,15 @@ import io.coffer.common.metadata.object.Payload;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +51,31 @@ class SealedBytesTest {
         assertThat(seal(deriving.derivedSealer(7, 100, secure), plain, 100).bytes())
                 .isEqualTo(
                         seal(deriving.derivedSealer(7, 100, secure), plain, 100).bytes());
+    }
+
+    @Test
+    void sharedCiphersServeManyThreadsAndGiveNothingOutAfterAFailure() throws Exception {
+        List<Callable<Void>> requests = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            byte[] plain = bytes(1 + random.nextInt(BLOCK / 8));
+            requests.add(() -> {
+                Sealed sealed = seal(key.sealer(secure, null), plain, 1000);
+                DataSeal seal = DataSeal.of(sealed.seal());
+                RunOpener opener = new RunOpener(seal.open(key), seal, plain.length);
+                ByteBuffer ciphertext = ByteBuffer.wrap(sealed.bytes(), 0, plain.length);
+                ByteBuffer into = ByteBuffer.allocate(plain.length);
+                assertThatThrownBy(() -> opener.open(ciphertext, 0, ByteBuffer.allocate(TAG), into))
+                        .isInstanceOf(GeneralSecurityException.class);
+                assertThat(into.array()).isEqualTo(new byte[plain.length]);
+                assertThat(open(key, sealed, 0, 1)).isEqualTo(plain);
+                return null;
+            });
+        }
+        try (ExecutorService threads = Executors.newFixedThreadPool(24)) {
+            for (Future<Void> request : threads.invokeAll(requests)) {
+                request.get();
+            }
+        }
     }
 
     /** A run as it lies in an extent. */
