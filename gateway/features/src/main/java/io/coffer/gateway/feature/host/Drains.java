@@ -81,6 +81,19 @@ public final class Drains {
         return new Progress(disk, 0, 0, obstacle, erasing);
     }
 
+    /** The drained disks of a single node whose keys and metadata are not destroyed yet. */
+    List<Disk> unerased(ClusterMap map) throws RequestException {
+        List<Disk> unerased = new ArrayList<>();
+        for (Disk disk : map.disks().values()) {
+            if (map.isDraining(disk.id())
+                    && map.volumesOn(disk.id()).isEmpty()
+                    && erasure(disk).erasing()) {
+                unerased.add(disk);
+            }
+        }
+        return unerased;
+    }
+
     DrainForecast forecast(ClusterMap map) {
         return RepairSurvey.ask(map, statuses).drains(map);
     }

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.host;
 
 import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.GroupMoves;
 import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.MetadataGroup;
@@ -18,6 +19,7 @@ public final class HostSurvey {
     private final ClusterMap map;
     private final Drains drains;
     private final DiskBackupState backup;
+    private final List<Disk> unerased;
 
     /** Null until a host is drained, because it asks all dataservers. */
     private @Nullable DrainForecast forecast;
@@ -36,6 +38,7 @@ public final class HostSurvey {
         this.map = map;
         this.drains = drains;
         this.backup = drains.backup(map);
+        this.unerased = drains.unerased(map);
     }
 
     public Status status(Host host) {
@@ -45,8 +48,9 @@ public final class HostSurvey {
                 .mapToLong(Node::maintenanceUntilMillis)
                 .max()
                 .orElse(0);
-        boolean hasBackup = host.disks().stream().anyMatch(disk -> backup.holdsBack(map, disk));
-        String task = task(host, volumes == 0 && groups == 0 && !hasBackup, maintenance != 0);
+        boolean hasSecrets =
+                host.disks().stream().anyMatch(disk -> backup.holdsBack(map, disk) || unerased.contains(disk));
+        String task = task(host, volumes == 0 && groups == 0 && !hasSecrets, maintenance != 0);
         boolean empties = task.equals("DRAINING") || task.equals("LEAVING");
         List<Drains.Progress> left = empties
                 ? host.disks().stream()

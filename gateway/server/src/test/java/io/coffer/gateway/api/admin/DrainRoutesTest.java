@@ -167,6 +167,21 @@ final class DrainRoutesTest extends AdminFixture {
     }
 
     @Test
+    void aSingleNodeIsDrainedOnlyWhenItsKeysAndMetadataAreDestroyed() throws Exception {
+        dataservers(1);
+        KeyCustody.in(metadata).update(_ -> new KeyCustody(1, "", Map.of(disk(1), new Holding(1, false, false))));
+        done(post("nodes/n1/drain"));
+        assertThat(hostTask()).isEqualTo("DRAINING");
+
+        KeyCustody.in(metadata).update(_ -> new KeyCustody(2, "", Map.of(disk(1), new Holding(0, false, true))));
+        assertThat(hostTask()).isEqualTo("DRAINED");
+    }
+
+    private String hostTask() {
+        return ok("GET", "/v1/hosts", "").at("/items/0/task").asString();
+    }
+
+    @Test
     void aDrainWithoutEnoughDomainsIsRefusedUnlessItIsForced() {
         dataservers(3);
         disk(4, 3, 100);
