@@ -27,6 +27,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.WorkAssignment;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class Encryptor implements Step {
     private static final int WALKS_PER_PAGE = 64;
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
     private static final Duration AFTER_PROBLEM = Duration.ofSeconds(10);
+    private static final Duration LONGEST_STEP = Duration.ofMinutes(10);
 
     /** These refusals mean that something has changed during a page, which the next round repeats. */
     private static final Set<Refusal> OUTDATED =
@@ -62,6 +64,9 @@ public final class Encryptor implements Step {
     /** Whether a walk of this round has met a problem. */
     private boolean hasProblem;
 
+    /** Null between steps. */
+    private volatile @Nullable Instant stepBegan;
+
     Encryptor(Rewrites rewrites, WorkAssignment.Source share) {
         this.rewrites = rewrites;
         this.metadata = rewrites.metadata;
@@ -72,6 +77,7 @@ public final class Encryptor implements Step {
     Job job() {
         return Job.of(JobKind.ENCRYPTION, this, () -> Duration.ZERO, () -> hasProblem ? AFTER_PROBLEM : BETWEEN_ROUNDS)
                 .watching(Changes.Kind.DATA)
+                .late(this::lateness)
                 .awakeWhile(rounds::mayHaveWork)
                 .resting(new Pace(metadata::routedCalls, Ticker.SYSTEM)::restFactor)
                 .firstAfter(BETWEEN_ROUNDS);
@@ -79,7 +85,18 @@ public final class Encryptor implements Step {
 
     @Override
     public Progress run() throws Exception {
-        return rounds.run();
+        stepBegan = rewrites.clock.instant();
+        try {
+            return rounds.run();
+        } finally {
+            stepBegan = null;
+        }
+    }
+
+    /** The time by which the present step is overdue. A step that hangs records no problem, so only this reveals it. Any thread may ask. */
+    public Duration lateness() {
+        Instant began = stepBegan;
+        return began == null ? Duration.ZERO : Duration.between(began.plus(LONGEST_STEP), rewrites.clock.instant());
     }
 
     private List<GroupId> beginRound() throws RequestException {

@@ -30,9 +30,11 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.store.bucket.RecoveryWindows;
 import io.coffer.gateway.store.metadata.RandomSplits;
 import io.coffer.gateway.store.placement.BackgroundRoom;
+import io.coffer.gateway.store.rewrite.Encryptor;
 import io.coffer.metaserver.memory.Interceptor;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -231,6 +233,23 @@ class EncryptorTest extends PlaintextFixture {
         time.advance(Duration.ofHours(1));
         encryptAll();
         assertAllEncrypted();
+    }
+
+    @Test
+    void aStepThatHangsMakesTheJobLate() throws Exception {
+        group.upgraded();
+        Encryptor job = rewrites.encryption(() -> _ -> true);
+        List<Duration> seen = new ArrayList<>();
+        group.intercept(Interceptor.before(_ -> {
+                    ahead = ahead.plusHours(2);
+                    seen.add(job.lateness());
+                })
+                .times(1));
+
+        finish(job);
+
+        assertThat(seen.getFirst()).isGreaterThan(Duration.ofHours(1));
+        assertThat(job.lateness()).isZero();
     }
 
     @Test
