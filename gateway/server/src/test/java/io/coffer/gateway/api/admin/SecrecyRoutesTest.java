@@ -262,6 +262,20 @@ final class SecrecyRoutesTest extends AdminFixture {
     }
 
     @Test
+    void theStatusAdvisesAReplacementOnlyWhenANewDriveGetsNoPlaintext() throws Exception {
+        nodes.clear();
+        nodes.add(SINGLE);
+        DiskId old = add("/a/disk", "A");
+        upgrade();
+        custody(1, "", Map.of(old, new KeyCustody.Holding(1, true, false)));
+        reach(PlaintextTraces.Stage.ORPHANS);
+        assertThat(summary()).endsWith("wait until plaintext reaches no new drive before you replace them");
+
+        reach(PlaintextTraces.Stage.GONE);
+        assertThat(summary()).endsWith("replace such a drive, or drain and erase it and add it again");
+    }
+
+    @Test
     void aSingleNodesDriveIsJudgedByItsShareOfTheKey() throws Exception {
         nodes.clear();
         nodes.add(SINGLE);

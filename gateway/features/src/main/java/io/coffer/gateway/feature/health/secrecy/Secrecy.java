@@ -163,7 +163,7 @@ public final class Secrecy {
                 plaintextDrives.stream().sorted().toList(),
                 keyDrives.stream().sorted().toList(),
                 custody.isShared(),
-                keyDrives.isEmpty() ? "" : keyReason(isSingle, custody));
+                keyDrives.isEmpty() ? "" : keyReason(isSingle, custody, plaintext == null || plaintext.spreads()));
     }
 
     private EncryptionStatus.Key key() throws RequestException {
@@ -176,12 +176,16 @@ public final class Secrecy {
                 : EncryptionStatus.Key.OPERATOR;
     }
 
-    private static String keyReason(boolean isSingle, KeyCustody custody) {
+    /** @param spreads whether a new drive could still get plaintext, so that a replacement would be in vain */
+    private static String keyReason(boolean isSingle, KeyCustody custody, boolean spreads) {
         if (!isSingle) {
             return "the directory of a gateway or metaserver is or was on the same drive: give the data their own drives";
         }
         if (custody.isShared()) {
-            return "the key was stored whole before it was shared: replace such a drive, or drain and erase it and add it again";
+            return "the key was stored whole before it was shared: "
+                    + (spreads
+                            ? "wait until plaintext reaches no new drive before you replace them"
+                            : "replace such a drive, or drain and erase it and add it again");
         }
         return custody.whyWhole().isEmpty()
                 ? "it is shared among the drives only after the upgrade is finished"
