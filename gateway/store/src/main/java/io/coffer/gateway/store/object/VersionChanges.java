@@ -100,12 +100,15 @@ public final class VersionChanges {
         }
     }
 
-    /** Copies a current version onto itself with other attributes, but its own tags and ACL, sharing its bytes. Returns false if it has changed meanwhile. */
+    /** Copies a current version onto itself with other attributes, but its own tags, ACL and encryption, sharing its bytes. Returns false if it has changed meanwhile. */
     public boolean replaceAttributes(Bucket bucket, ObjectVersion version, ObjectAttributes attributes)
             throws RequestException {
         String key = version.key();
         // A newer version can have the same ETag and other attributes.
         long current = version.version().sequence();
+        // The caller may have read the attributes before the bytes were copied from an adopted store, and encrypted.
+        ObjectAttributes ofBytes =
+                attributes.withEncryption(version.attributes().encryption());
         try {
             metadata.submit(
                     bucket,
@@ -117,7 +120,7 @@ public final class VersionChanges {
                             version.etag(),
                             version.size(),
                             version.checksum(),
-                            attributes,
+                            ofBytes,
                             new Payload.Shared(partition, key, version.version(), 0, version.size()),
                             new WriteCondition(List.of(version.etag()), List.of(), current),
                             bucket.versioning()));

@@ -11,6 +11,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.Subscription;
+import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Provenance;
@@ -38,6 +39,7 @@ final class FillingTest {
     private final MemoryGateways store = new MemoryGateways();
 
     private final OwnSite site = Wiring.find(store.gateway, Replications.class).site();
+    private final List<Subscription> adopting = List.of(TestAdoptions.running("west", "old"));
     private final HttpServer old = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     FillingTest() throws IOException {
@@ -59,14 +61,13 @@ final class FillingTest {
         old.stop(0);
     }
 
-    @Test
-    void onlyTheBytesThatAClientNeedsTakeTheRoomOfClients() throws Exception {
+    /** Adopts the old store's object without its bytes. */
+    private ObjectVersion adopt() throws Exception {
         store.newAccount("owner").ok("PUT", "/data", "");
         String endpoint = "http://127.0.0.1:" + old.getAddress().getPort();
         site.remotes()
                 .put(site.remotes()
                         .sealed(new Remote("west", endpoint, "eu-1", false, "", List.of("*"), 0, "KEY", ""), "s"));
-        List<Subscription> adopting = List.of(TestAdoptions.running("west", "old"));
         site.subscriptions().change(store.metadata.bucket("data"), _ -> adopting);
         Bucket bucket = store.metadata.bucket("data");
         Provenance absent = Provenance.of(Provenance.Source.ADOPTION, "").withAbsent(true);
@@ -86,6 +87,28 @@ final class FillingTest {
                 0,
                 absent);
         site.objects().replicas().adopt(bucket, version, false);
+        return version;
+    }
+
+    @Test
+    void newMetadataKeepTheEncryptionThatTheBytesGetOnTheirArrival() throws Exception {
+        ObjectVersion absent = adopt();
+        Bucket bucket = store.metadata.bucket("data");
+        new FallThrough(site, Wiring.find(store.gateway, Adoptions.class)).fill(bucket, absent);
+        ObjectVersion filled =
+                site.objects().versions().list(bucket, "", "", 0, 2).getFirst();
+
+        assertThat(site.objects().changes().replaceAttributes(bucket, filled, absent.attributes()))
+                .isTrue();
+        assertThat(site.objects().versions().list(bucket, "", "", 0, 2))
+                .extracting(one -> one.attributes().encryption())
+                .containsExactly(Encryption.STORE_KEY);
+    }
+
+    @Test
+    void onlyTheBytesThatAClientNeedsTakeTheRoomOfClients() throws Exception {
+        ObjectVersion version = adopt();
+        Bucket bucket = store.metadata.bucket("data");
         NodeId node = new NodeId(new UUID(0, 1));
         store.metadata.given().node(new Node(node, "s/r/h", ""));
         store.metadata.given().disk(new Disk(new DiskId(new UUID(0, 2)), node, "/a", Disk.State.HEALTHY, 10_000, 900));
