@@ -109,6 +109,10 @@ public final class GatewayProcess implements RoleProcess {
                     null,
                     config.readFiles() ? ChunkClientOptions.DEFAULT.readingFiles() : ChunkClientOptions.DEFAULT));
             String policy = StartupRetry.until("no metaserver answers", new DefaultPolicy(metadata)::read);
+            // Without the map it would count as the only gateway, and rewrap the master keys with a key that the others
+            // lack.
+            StartupRetry.until(
+                    "no metaserver answers", () -> Optional.of(map.get()).filter(now -> now.revision() > 0));
             ClusterKey key = intactKey(node, metadata);
             resources.add(scheduler.start(new ClusterKeyFile(node.keys()).job(key)));
             RoleContext context = node.context(
