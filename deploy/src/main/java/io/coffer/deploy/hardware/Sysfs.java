@@ -89,6 +89,15 @@ public final class Sysfs {
         return type > 0 && type + 1 < mount.size() ? mount.get(type) : "";
     }
 
+    /** Whether a directory is in the writable layer of a Docker or Podman container on Btrfs or ZFS, where the type does not reveal that. */
+    public boolean isInContainerLayer(String directory) {
+        return Set.of("btrfs", "zfs").contains(typeUnder(directory))
+                && mount(directory).get(4).equals("/")
+                && Stream.of(".dockerenv", "run/.containerenv")
+                        .map(root::resolve)
+                        .anyMatch(Files::exists);
+    }
+
     private Stream<Path> membersUnder(String directory) {
         return blockDevice(directory).stream().flatMap(block -> members(whole(block)));
     }

@@ -200,7 +200,9 @@ final class KeyPlaces {
 
     private static boolean isVolatile(Place place) {
         try {
-            return VOLATILE.contains(Sysfs.ofHost().typeUnder(DirectoryNames.canonical(place.path())));
+            String real = DirectoryNames.canonical(place.path());
+            return VOLATILE.contains(Sysfs.ofHost().typeUnder(real))
+                    || Sysfs.ofHost().isInContainerLayer(real);
         } catch (IOException e) {
             return true;
         }

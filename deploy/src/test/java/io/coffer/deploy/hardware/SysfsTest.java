@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.hardware.Drive;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,11 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class SysfsTest {
     private static final Drive SDA = new Drive("sda", "ST4000NM0033-9ZM", "Z1Z0AAAA", "enclosure 0:0:8:0 bay Slot 05");
 
+    @TempDir
+    private Path root;
+
     private FakeHost host;
     private Sysfs sysfs;
 
     @BeforeEach
-    void makeHost(@TempDir Path root) throws IOException {
+    void makeHost() throws IOException {
         host = new FakeHost(root);
         sysfs = new Sysfs(root);
         host.sata("sda", "Z1Z0AAAA", "Slot 05");
@@ -38,6 +42,17 @@ final class SysfsTest {
     void btrfsIsFoundByItsSource() throws IOException {
         host.mountLine("31 20 0:45 / /disks/1 rw - btrfs /dev/sda1 rw");
         assertThat(sysfs.under("/disks/1")).isEqualTo(SDA);
+    }
+
+    @Test
+    void theLayerOfAContainerOnZfsIsToldFromItsVolumes() throws IOException {
+        host.mountLine("31 20 0:45 / / rw - zfs tank/docker/4f2a rw");
+        assertThat(sysfs.isInContainerLayer("/state")).isFalse();
+
+        Files.createFile(root.resolve(".dockerenv"));
+        assertThat(sysfs.isInContainerLayer("/state")).isTrue();
+        host.mountLine("32 31 0:46 /volumes/state /state rw - zfs tank/docker rw");
+        assertThat(sysfs.isInContainerLayer("/state")).isFalse();
     }
 
     @Test
