@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A drive gets at most one share of a generation, and each generation has new random keys.
  *   <li>The whole key is written only where the rule forbids shares, and never to the system place.
  *   <li>Another key is never destroyed: its shares stay, and its file is kept under another name.
+ *   <li>A copy of the store in other directories keeps its share in the system place.
  * </ol>
  */
 final class KeyShares {
@@ -45,6 +47,9 @@ final class KeyShares {
 
     /** Whether the system place may have a share of this store. Otherwise a share there is that of a copy of the store, such as a trial restore. */
     private boolean usedSystem;
+
+    /** The paths of all directories that have been offered as places. */
+    private final Set<String> ownPaths = new HashSet<>();
 
     private long generation;
 
@@ -114,6 +119,7 @@ final class KeyShares {
      */
     Arrangement arrange(List<Place> directories, Optional<Place> system, Rule rule, Consumer<List<String>> exposing)
             throws IOException {
+        ownPaths.addAll(pathsOf(directories));
         List<Place> working = new ArrayList<>(directories);
         Optional<Place> other = system;
         Map<String, String> failed = new TreeMap<>();
@@ -271,11 +277,17 @@ final class KeyShares {
                 .filter(file -> !(file.getKey().equals(currentFile()) && shares.containsKey(place.path())))
                 .filter(file -> KeyShare.generationOf(file.getKey()) == 0
                         || KeyShare.decode(file.getValue())
-                                .map(share -> share.fingerprint().equals(fingerprint))
+                                .map(share -> isOwn(share, place))
                                 .orElse(true))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
+    }
+
+    /** A copied or restored store has the same id and key, and therefore the same system place. Only the directories tell them apart. */
+    private boolean isOwn(KeyShare share, Place place) {
+        return share.fingerprint().equals(fingerprint)
+                && !(place.isSystem() && Collections.disjoint(share.directories(), ownPaths));
     }
 
     private void write(Place place, Map<String, byte[]> files) throws PlaceException {

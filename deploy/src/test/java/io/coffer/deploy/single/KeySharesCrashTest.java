@@ -251,6 +251,19 @@ final class KeySharesCrashTest {
         requireSettled("abS");
     }
 
+    @Test
+    void aCopyOfTheStoreOnOtherDrivesSharesTheSystemPlaceWithIt() throws Exception {
+        KeyShares original = start(key);
+        long generation = arrange(original, "abS").generation();
+        KeyShares copy = start(key);
+        arrange(copy, "cdS");
+        assertThat(isComplete("abS")).isTrue();
+        assertThat(arrange(original, "abS").generation()).isEqualTo(generation);
+
+        arrange(copy, "cS");
+        requireSettled("abS");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "1, true, 0, false", "2, true, 1, true", "2, false, 0, false", "3, false, 1, true",
