@@ -4,6 +4,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -83,5 +86,14 @@ public final class DirectoryNames {
         return new IOException(
                 "the name " + path + " cannot be written in " + names
                         + ", the encoding of this process's locale: set LC_ALL to a locale that fits the name, such as C.UTF-8");
+    }
+
+    /** Whether two paths lead to one existing directory, also through links or bind mounts. */
+    public static boolean isSame(String one, String other) throws IOException {
+        try {
+            return Files.isSameFile(Path.of(one), Path.of(other));
+        } catch (NoSuchFileException e) {
+            return false;
+        }
     }
 }

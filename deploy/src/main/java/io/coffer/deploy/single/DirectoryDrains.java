@@ -2,6 +2,7 @@ package io.coffer.deploy.single;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.metaserver.MetaServer;
@@ -100,14 +101,21 @@ final class DirectoryDrains {
     /**
      * Destroys everything in {@code keys/} and {@code meta/}. The identity goes first, so that no start takes the remains for metadata.
      *
+     * @param staying the directories that remain in use. If one of them has the same {@code keys/} through a link or a mount, that is left alone
      * @param isStopped ends the work early
      */
-    void erase(StoreDirectory directory, BooleanSupplier isStopped) throws IOException {
+    void erase(StoreDirectory directory, List<StoreDirectory> staying, BooleanSupplier isStopped) throws IOException {
         meta.copySet().leave(directory.pathOf(StoreDirectory.META));
         FileSystem metadata = directory.existing(StoreDirectory.META);
         metadata.destroy(MetaServerIdentity.FILE);
+        boolean keysInUse = false;
+        for (StoreDirectory other : staying) {
+            keysInUse |=
+                    DirectoryNames.isSame(directory.pathOf(StoreDirectory.KEYS), other.pathOf(StoreDirectory.KEYS));
+        }
         // The two directories stay, because either may be a mount point.
-        for (FileSystem files : List.of(directory.existing(StoreDirectory.KEYS), metadata)) {
+        for (FileSystem files :
+                keysInUse ? List.of(metadata) : List.of(directory.existing(StoreDirectory.KEYS), metadata)) {
             for (String name : files.exists("") ? files.list("") : List.<String>of()) {
                 if (isStopped.getAsBoolean()) {
                     throw new IOException("the store is closed");

@@ -135,7 +135,8 @@ final class MetadataCopies implements AutoCloseable {
             audit.forget(directory);
             calls.run(() -> {
                 audit.takeLogsOf(directory);
-                drains.erase(directory, () -> closed);
+                keys.rescueFrom(directory);
+                drains.erase(directory, round.placed(), () -> closed);
             });
             keeper.noteErased(leaving);
         } else if (round.placed().contains(directory)) {

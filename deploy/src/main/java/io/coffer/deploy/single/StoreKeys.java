@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -37,6 +38,10 @@ import org.slf4j.LoggerFactory;
  */
 final class StoreKeys {
     private static final Logger LOG = LoggerFactory.getLogger(StoreKeys.class);
+
+    /** The files that are sealed. Those of an operator stay plain, because other programs may read them, and nothing but the store opens a sealed one. */
+    private static final Set<String> SECRETS =
+            Set.of(RootCredentials.FILE, TlsIdentity.KEY_FILE, KeyFiles.REPLACED_KEY);
 
     /** The directory whose metadata are in use. */
     private final StoreDirectory holder;
@@ -83,9 +88,7 @@ final class StoreKeys {
     }
 
     private boolean seals(String name) {
-        return sealing
-                && !name.equals(TlsIdentity.CERTIFICATE_FILE)
-                && (name.equals(RootCredentials.FILE) || !isConfigured.test(name));
+        return sealing && SECRETS.contains(name) && (name.equals(RootCredentials.FILE) || !isConfigured.test(name));
     }
 
     /** Begins with a key that is not stored yet. No secret is written plain before it is known whether the key is shared. */
@@ -217,7 +220,7 @@ final class StoreKeys {
         for (String name : sealing ? names(files) : List.<String>of()) {
             if (!seals(name) && !name.equals(TlsIdentity.CERTIFICATE_FILE)) {
                 LOG.warn(
-                        "keys/{} stays readable on every drive, because the configuration names it: move it to the system disk",
+                        "keys/{} stays readable on every drive, because it is your own or the configuration names it: move it to the system disk",
                         name);
             }
         }
@@ -304,6 +307,21 @@ final class StoreKeys {
         directory.takeStoreFileOf(holder);
     }
 
+    /** Takes the operator's files that the holder lacks from a directory that is about to be erased. They may be the only copies. */
+    void rescueFrom(StoreDirectory directory) throws IOException {
+        KeyFiles leaving = filesOf(directory);
+        for (String name : leaving.exists("") ? names(leaving) : List.<String>of()) {
+            if (isOperators(name) && !files.exists(name)) {
+                files.replace(name, leaving.readSmall(name, KeyFiles.MAX_BYTES));
+                LOG.warn("keys/{} was only in {}, and is moved to {}", name, directory.path(), holder.path());
+            }
+        }
+    }
+
+    private static boolean isOperators(String name) {
+        return !name.equals(RootCredentials.FILE) && !KeyChecks.TLS_FILES.contains(name);
+    }
+
     /** The files that a backup has beside the metadata, by their paths. */
     SortedMap<String, byte[]> belongings() throws IOException {
         SortedMap<String, byte[]> found = new TreeMap<>();
@@ -317,9 +335,7 @@ final class StoreKeys {
     private Map<String, byte[]> intact() throws IOException {
         Map<String, byte[]> intact = verified();
         for (String name : names(files)) {
-            if (!name.equals(RootCredentials.FILE)
-                    && !KeyChecks.TLS_FILES.contains(name)
-                    && !files.isUnopenable(name)) {
+            if (isOperators(name) && !files.isUnopenable(name)) {
                 intact.put(name, files.readSmall(name, KeyFiles.MAX_BYTES));
             }
         }

@@ -17,7 +17,6 @@ import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.role.KeyChecks;
-import io.coffer.gateway.core.tls.TlsIdentity;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.consensus.LogPosition;
@@ -166,10 +165,8 @@ public final class StoreRestore {
             throws StartException, IOException {
         Optional<String> system = KeyPlaces.systemPlace(environment, identity.cluster());
         FoundKeys found = FoundKeys.in(directories, system);
-        // Only a start knows which of an operator's files the configuration names.
-        StoreKeys keys = StoreKeys.withNewKey(
-                new StoreKeys.Start(holder, List.of(), found, name -> !name.equals(TlsIdentity.KEY_FILE)),
-                backup.clusterKey());
+        StoreKeys keys =
+                StoreKeys.withNewKey(new StoreKeys.Start(holder, List.of(), found, _ -> false), backup.clusterKey());
         Map<String, byte[]> files = new TreeMap<>();
         String prefix = StoreDirectory.KEYS + "/";
         belongings.forEach((path, content) -> {

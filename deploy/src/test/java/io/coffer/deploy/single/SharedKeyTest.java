@@ -45,6 +45,7 @@ final class SharedKeyTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final List<Path> drives = new ArrayList<>();
+    private String settings = "";
     private Path state;
     private RootCredentials root;
 
@@ -103,14 +104,7 @@ final class SharedKeyTest {
         try (CofferServer server = start(drives, AcceptedLosses.NONE)) {
             root = server.madeCredentials().orElseThrow();
             try (AdminClient admin = admin(server)) {
-                String disk =
-                        directory(drained).diskIdentity().orElseThrow().disk().toString();
-                admin.tell("POST", "disks", disk, "drain");
-                await().atMost(PATIENCE)
-                        .until(() -> admin.get("drains")
-                                .at("/items/0/state")
-                                .asString()
-                                .equals("EMPTY"));
+                String disk = drain(admin, drained);
                 assertThat(drained.resolve("keys")).isEmptyDirectory();
                 assertThat(drained.resolve("meta")).isEmptyDirectory();
 
@@ -123,6 +117,52 @@ final class SharedKeyTest {
                 .as("with the system place")
                 .hasSize(1);
         assertThat(drained.resolve("keys/cluster.key")).doesNotExist();
+    }
+
+    @Test
+    void aDrainKeepsADirectoryOfKeysThatOthersUseToo() throws Exception {
+        try (CofferServer server = start(drives, AcceptedLosses.NONE)) {
+            root = server.madeCredentials().orElseThrow();
+        }
+        Path common = Files.createDirectory(state.resolveSibling("keys"));
+        Files.write(common.resolve("cluster.key"), found(drives).candidates().getFirst());
+        root.save(RealFileSystem.at(common));
+        for (Path drive : drives) {
+            RealFileSystem.at(drive).deleteRecursively("keys");
+            Files.createSymbolicLink(drive.resolve("keys"), common);
+        }
+        try (CofferServer server = start(drives, AcceptedLosses.NONE);
+                AdminClient admin = admin(server)) {
+            drain(admin, drives.getLast());
+        }
+        assertThat(found(drives).candidates()).isNotEmpty();
+    }
+
+    @Test
+    void anEncryptionKeyAmongTheKeysOutlivesTheSharesAndADrain() throws Exception {
+        try (CofferServer server = start(drives, AcceptedLosses.NONE)) {
+            root = server.madeCredentials().orElseThrow();
+        }
+        String key = "A".repeat(43) + "=";
+        Path file = Files.writeString(drives.getFirst().resolve("keys/encryption.key"), key);
+        Files.writeString(drives.getLast().resolve("keys/backup.key"), "the only copy");
+        settings = "encryption.root-key-file: " + file;
+        try (CofferServer server = start(drives, AcceptedLosses.NONE);
+                AdminClient admin = admin(server)) {
+            assertThat(file).hasContent(key);
+            drain(admin, drives.getLast());
+        }
+        assertThat(drives.getLast().resolve("keys")).isEmptyDirectory();
+        assertThat(drives.getFirst().resolve("keys/backup.key")).hasContent("the only copy");
+    }
+
+    /** Returns the id of the directory's disk when that is empty. */
+    private static String drain(AdminClient admin, Path drive) throws Exception {
+        String disk = directory(drive).diskIdentity().orElseThrow().disk().toString();
+        admin.tell("POST", "disks", disk, "drain");
+        await().atMost(PATIENCE)
+                .until(() -> admin.get("drains").at("/items/0/state").asString().equals("EMPTY"));
+        return disk;
     }
 
     @Test
@@ -177,7 +217,8 @@ final class SharedKeyTest {
                 s3.address: 127.0.0.1:0
                 admin.address: 127.0.0.1:0
                 storage.protection: replica-2
-                """.formatted(directories);
+                %s
+                """.formatted(directories, settings);
         ServerConfig config = ConfigLoader.load(ServerConfig.class, new ConfigSource("test", yaml, Map.of(), Set.of()));
         return CofferServer.start(config, environment(), accepted);
     }

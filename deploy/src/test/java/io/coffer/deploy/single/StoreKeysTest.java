@@ -254,7 +254,7 @@ final class StoreKeysTest {
                         "cluster.key.share-1",
                         "configured",
                         "key.pem.sealed",
-                        "own.sealed",
+                        "own",
                         "root",
                         "root.sealed");
         assertThat(stored("a"))
@@ -278,9 +278,8 @@ final class StoreKeysTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"root", "key.pem", "own"})
+    @CsvSource({"root", "key.pem"})
     void aDamagedSealedFileIsTakenFromAnotherDirectory(String name) throws Exception {
-        Files.writeString(temp.resolve("a/keys/own"), "of an operator");
         byte[] intact = share().files().readSmall(name, 4096);
         flip(temp.resolve("a/keys/" + name + ".sealed"), 20);
         assertThat(share().files().readSmall(name, 4096)).isEqualTo(intact);
