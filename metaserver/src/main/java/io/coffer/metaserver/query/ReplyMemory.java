@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplyMemory {
     /** One is below a kilobyte. */
-    private static final int MAX_REPLIES = HeapShare.METASERVER_REPLIES.entries(1 << 10);
+    static final int MAX_REPLIES = HeapShare.METASERVER_REPLIES.entries(1 << 10);
 
     private record Remembered(Reply reply, long revision) {}
 

@@ -87,14 +87,14 @@ class ReplyMemoryTest {
 
     @Test
     void whatIsKnownIsBounded() {
-        for (int i = 0; i < 10_001; i++) {
+        for (int i = 0; i <= ReplyMemory.MAX_REPLIES; i++) {
             memory.put(new BucketQuery.GetBucket("b" + i), OLD, memory.revision());
         }
-        long kept = IntStream.rangeClosed(0, 10_000)
+        long kept = IntStream.rangeClosed(0, ReplyMemory.MAX_REPLIES)
                 .filter(i -> memory.get(new BucketQuery.GetBucket("b" + i), memory.revision()) != null)
                 .count();
-        assertThat(kept).isEqualTo(10_000);
-        assertThat(memory.get(new BucketQuery.GetBucket("b10000"), memory.revision()))
+        assertThat(kept).isEqualTo(ReplyMemory.MAX_REPLIES);
+        assertThat(memory.get(new BucketQuery.GetBucket("b" + ReplyMemory.MAX_REPLIES), memory.revision()))
                 .isSameAs(OLD);
     }
 
