@@ -60,8 +60,8 @@ public final class Passwords {
         this.random = random;
     }
 
-    /** A password that a change can give to a user. PasswordPolicyViolation if it is too short or too long. */
-    public Password hash(Caller caller, String given, boolean resetRequired) throws RequestException {
+    /** The hash of a new password, not sealed. PasswordPolicyViolation if it is too short or too long. */
+    public String hash(Caller caller, String given) throws RequestException {
         String password = SecretText.strip(given);
         if (password.length() < MIN_LENGTH || password.length() > MAX_LENGTH) {
             throw new RequestException(
@@ -69,16 +69,19 @@ public final class Passwords {
                     "A password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters.");
         }
         try (Turns.Turn _ = hashing.enter(Party.of(caller.account()))) {
-            return secrets.seal(
-                    new Password(PasswordHash.of(password, random), clock.millis(), resetRequired, 0, 0, 0));
+            return PasswordHash.of(password, random);
         }
+    }
+
+    private Password stored(Caller caller, String given, boolean resetRequired) throws RequestException {
+        return secrets.seal(new Password(hash(caller, given), clock.millis(), resetRequired, 0, 0, 0));
     }
 
     /** Gives a user a new password, which ends its sessions and lifts the limit on its tries. The time of its last login stays. */
     public User set(Caller caller, User user, String password, boolean resetRequired) throws RequestException {
         EntityLimits.valid(
                 user.origin().isEmpty(), "The user logs in at a directory or provider, and has no password here.");
-        Password hashed = hash(caller, password, resetRequired);
+        Password hashed = stored(caller, password, resetRequired);
         return entities.change(
                 caller,
                 user,
@@ -101,7 +104,7 @@ public final class Passwords {
     /** Gives an account's root a new password, which ends the sessions of the old one. */
     public Password setOfRoot(Caller caller, Account account, String password) throws RequestException {
         requireMayChangeRoot(caller, account);
-        Password hashed = hash(caller, password, false);
+        Password hashed = stored(caller, password, false);
         access.acts().ofRootPassword(caller, account, true);
         roots.change(account.id(), _ -> Optional.of(hashed));
         return secrets.open(hashed);

@@ -144,12 +144,7 @@ final class LinkOperations {
                     "a shared cache would check neither a password nor an address, so 'shared' goes with neither");
         }
         boolean isPublic = requireOpen(call, guarded);
-        String hash = request.has("password")
-                ? parts.identities()
-                        .passwords()
-                        .hash(request.caller(), password, false)
-                        .hash()
-                : "";
+        String hash = request.has("password") ? parts.identities().passwords().hash(request.caller(), password) : "";
         String note = note(call, pass, isPublic);
         ListedLink link = new ListedLink(
                 books.random(ID_BYTES), books.random(SECRET_BYTES), pass, hash, now, call.asIssuer(delivery.issuers()));
