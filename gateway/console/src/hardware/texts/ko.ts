@@ -28,8 +28,8 @@ export const ko: typeof en = {
     remedies: {
       KEEP: "변경하지 말고 보관하세요.",
       DRAIN: "먼저 비우세요.",
-      ERASE: "coffer disk erase로 지우세요.",
-      DESTROY: "coffer disk erase로 지울 수 없으면 파기하세요.",
+      ERASE: "'coffer disk erase'로 지우세요.",
+      DESTROY: "'coffer disk erase'로 지울 수 없으면 파기하세요.",
     },
   },
   hardware: "하드웨어",

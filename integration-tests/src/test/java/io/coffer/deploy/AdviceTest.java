@@ -35,7 +35,7 @@ final class AdviceTest {
             Pattern.compile("docs/internals/decisions/.*|docs/reference/commands\\.md");
 
     /** Labels of stored keys, and the title of the man page. */
-    private static final Pattern NO_COMMAND = Pattern.compile("key check|root key|\\\\- .*");
+    private static final Pattern NO_COMMAND = Pattern.compile("key check|key of converted data|root key|\\\\- .*");
 
     /** A value that the reader or the program fills in. */
     private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z][A-Z_=:/-]*|.*" + Advice.UNKNOWN + ".*");

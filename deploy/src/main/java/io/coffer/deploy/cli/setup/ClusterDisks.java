@@ -72,7 +72,7 @@ sealed interface ClusterDisks extends AutoCloseable {
         return isGivenUp && (volumes == 0 || path.isEmpty())
                 ? Optional.empty()
                 : Optional.of("the store still counts on it as " + path
-                        + ", until 'coffer disk add --replace' has taken it out");
+                        + ", until 'coffer disk add --replace DISK' has taken it out");
     }
 
     private static Optional<String> foreign(DiskIdentity disk) {

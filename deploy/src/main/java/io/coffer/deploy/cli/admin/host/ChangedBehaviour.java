@@ -238,7 +238,7 @@ final class ChangedBehaviour {
         addNamed(
                 foreign,
                 "locked versions, and those under a KMS key, a bucket's encryption or your own encryption key, fail at a store that would keep them unprotected."
-                        + " If their sources have such versions, check that %s can encrypt and lock them, or use 'coffer admin remote set --allow-unencrypted' after the upgrade");
+                        + " If their sources have such versions, check that %s can encrypt and lock them, or use 'coffer admin remote set NAME --allow-unencrypted' after the upgrade");
     }
 
     private void ofResidency() throws AdminFailure {
