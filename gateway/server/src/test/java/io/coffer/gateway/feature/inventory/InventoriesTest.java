@@ -261,7 +261,7 @@ class InventoriesTest {
                 .containsExactly(
                         "data,a," + marker + ",true,true,," + now + ",,,,,,,,,,,,,,," + id + ",",
                         "data,a,,false,false,3," + now + "," + md5("old".getBytes(StandardCharsets.UTF_8))
-                                + ",STANDARD,false,,NOT-SSE,,,,,,,DISABLED,CRC64NVME," + acl + "," + id + ",",
+                                + ",STANDARD,false,,SSE-S3,,,,,,,DISABLED,CRC64NVME," + acl + "," + id + ",",
                         "data,b," + locked + ",true,false,5," + now + "," + etag
                                 + ",STANDARD,false,,SSE-KMS,2030-01-01T00:00:00.000Z,GOVERNANCE,ON,ON,730,,DISABLED,CRC64NVME,"
                                 + acl + "," + id + ",2027-03-11T00:00:00.000Z");
