@@ -86,10 +86,13 @@ class JobCommandIT {
                             .filter(JobKind::isReported)
                             .map(JobKind::label)
                             .toList());
-            assertThat(jobs)
-                    .filteredOn(job -> job.path("state").asString("").equals("INACTIVE"))
-                    .extracting(job -> job.path("name").asString(""))
-                    .hasSameElementsAs(jobsOfUnusedParts());
+            // The first report can precede the jobs that start with the listeners.
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(
+                                    CofferCommand.admin(process.admin().toString(), "job", "list"))
+                            .filteredOn(job -> job.path("state").asString("").equals("INACTIVE"))
+                            .extracting(job -> job.path("name").asString(""))
+                            .hasSameElementsAs(jobsOfUnusedParts()));
             assertThat(InProcessAdmin.run(ROOT_KEY, "--admin", process.admin().toString(), "job", "list"))
                     .contains("LAST RUN")
                     .containsPattern("(?m)^lifecycle +(IDLE|RUNNING) +[^- ]");
