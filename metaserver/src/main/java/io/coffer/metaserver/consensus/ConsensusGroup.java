@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -423,10 +422,13 @@ public final class ConsensusGroup implements Proposer {
 
     /** Whether this server has not joined the group yet, or has left it. */
     public boolean isOutsider() {
-        Collection<RaftPeer> peers = division.getRaftConf().getCurrentPeers();
-        return peers.isEmpty()
-                ? failure().isEmpty()
-                : peers.stream().noneMatch(peer -> peer.getId().equals(self));
+        return division.getRaftConf().getCurrentPeers().isEmpty() ? failure().isEmpty() : !isListed();
+    }
+
+    /** Whether the newest configuration that this member has names it. */
+    boolean isListed() {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .anyMatch(peer -> peer.getId().equals(self));
     }
 
     /** This member's figures, for metrics. */

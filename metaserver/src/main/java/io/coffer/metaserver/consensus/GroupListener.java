@@ -13,6 +13,9 @@ interface GroupListener {
     /** Files of the group were found damaged. It goes on as far as it can. */
     void damaged();
 
+    /** Ratis has closed the member, because an election showed that it does not belong to the group. */
+    void dismissed(GroupStateMachine dismissed);
+
     /** The group can't go on here. Called once. */
     void failed(GroupStateMachine failed, Throwable why);
 }

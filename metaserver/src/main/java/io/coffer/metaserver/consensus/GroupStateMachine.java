@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -353,6 +354,13 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         fail("the log can't be written; what was not acknowledged is in doubt", cause);
+    }
+
+    @Override
+    public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
+        if (!wholeServer) {
+            // X
+        }
     }
 
     @Override

@@ -75,7 +75,7 @@ public final class RaftNode implements Closeable {
     private final @Nullable RaftLinks links;
 
     private final CountDownLatch closing = new CountDownLatch(1);
-    private volatile @Nullable Reopening reopening;
+    private final Reopener reopener = new Reopener(closing);
 
     /** Whether no group has other peers. */
     private final boolean alone;
@@ -274,18 +274,17 @@ public final class RaftNode implements Closeable {
 
                     @Override
                     public void damaged() {
-                        Thread.ofPlatform()
-                                .daemon()
-                                .name("hand-over-" + group.value())
-                                .start(() -> handOverDamaged(group));
+                        inBackground("hand-over", group, () -> handOverDamaged(group));
+                    }
+
+                    @Override
+                    public void dismissed(GroupStateMachine dismissed) {
+                        inBackground("reopen-group", group, () -> reopenUnlisted(spec, dismissed));
                     }
 
                     @Override
                     public void failed(GroupStateMachine failed, Throwable why) {
-                        Thread.ofPlatform()
-                                .daemon()
-                                .name("stop-group-" + group.value())
-                                .start(() -> stop(spec, failed, why));
+                        inBackground("stop-group", group, () -> stop(spec, failed, why));
                     }
                 });
         machines.put(id, machine);
@@ -315,6 +314,22 @@ public final class RaftNode implements Closeable {
                 new ConsensusGroup(group, id, server, machine, alone, alone ? 0 : settings.keptEntries(), copied);
         groups.put(group, added);
         return added;
+    }
+
+    private interface Reaction {
+        void run() throws InterruptedException;
+    }
+
+    private static void inBackground(String name, GroupId group, Reaction reaction) {
+        Threads.PLATFORM
+                .unstarted(name + "-" + group.value(), () -> {
+                    try {
+                        reaction.run();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                })
+                .start();
     }
 
     /** The leader answers the reads, so an intact member should lead. */
@@ -439,42 +454,43 @@ public final class RaftNode implements Closeable {
     }
 
     /**
-     * From now on, reopens a group that stopped on a full disk once there is space, and then syncs its earlier writes. Other disk
+     * From now on, reopens a group that stopped on a full disk once there is space, and then syncs its earlier writes. The same holds for a member
+     * that Ratis closed because its configuration does not name it. Other disk
      * failures are left to an operator, because a sync may then succeed without the cached data reaching the disk.
      *
      * @param room whether there is enough space for a group to work
      * @param opened receives every reopened group
      */
     public void reopenStopped(BooleanSupplier room, Consumer<ConsensusGroup> opened) {
-        reopening = new Reopening(room, opened);
+        reopener.enable(room, opened);
     }
 
-    private record Reopening(BooleanSupplier room, Consumer<ConsensusGroup> opened) {}
-
-    private void stop(GroupSpec spec, GroupStateMachine failed, Throwable why) {
-        try {
-            ConsensusGroup member;
-            // A machine may fail before it is known here.
-            synchronized (this) {
-                member = groups.get(spec.group());
-                if (member == null || !member.isOf(failed)) {
-                    return;
-                }
-                member.stop();
+    private void stop(GroupSpec spec, GroupStateMachine failed, Throwable why) throws InterruptedException {
+        ConsensusGroup member;
+        // A machine may fail before it is known here.
+        synchronized (this) {
+            member = groups.get(spec.group());
+            if (member == null || !member.isOf(failed)) {
+                return;
             }
-            if (NoSpaceException.isBehind(why)) {
-                reopenWhenThereIsRoom(member, spec);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            member.stop();
+        }
+        if (NoSpaceException.isBehind(why)) {
+            reopener.whenThereIsRoom(opened -> reopen(member, spec, opened));
         }
     }
 
-    private void reopenWhenThereIsRoom(ConsensusGroup stopped, GroupSpec spec) throws InterruptedException {
-        boolean settled = false;
-        while (!settled && !closing.await(ConsensusLimits.ROOM_CHECKS.toMillis(), TimeUnit.MILLISECONDS)) {
-            Reopening known = reopening;
-            settled = known != null && known.room().getAsBoolean() && reopen(stopped, spec, known.opened());
+    /**
+     * Ratis also closes a joining member whose election timeout passes before it has the configuration that names it. The leader may already need
+     * its vote, and could then never finish the change. An unlisted member that is reopened only waits for a leader.
+     */
+    private void reopenUnlisted(GroupSpec spec, GroupStateMachine dismissed) throws InterruptedException {
+        ConsensusGroup member;
+        synchronized (this) {
+            member = groups.get(spec.group());
+        }
+        if (member != null && member.isOf(dismissed) && !member.isListed()) {
+            reopener.whenThereIsRoom(opened -> reopen(member, spec, opened));
         }
     }
 
@@ -487,7 +503,7 @@ public final class RaftNode implements Closeable {
         try {
             closeMember(idOf(group));
             opened.accept(add(alone ? spec : GroupSpec.joining(group)));
-            LOG.info("group {} is open again, because its disk has free space", group.value());
+            LOG.info("group {} is open again", group.value());
             return true;
         } catch (IOException | RuntimeException e) {
             LOG.warn("group {} can't be opened again yet", group.value(), e);

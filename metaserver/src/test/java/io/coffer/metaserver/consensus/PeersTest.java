@@ -340,6 +340,30 @@ final class PeersTest {
         });
     }
 
+    /** Ratis closes a joining member in the same way if the configuration that names it arrives after its election timeout. */
+    @Test
+    @Tag(Suite.CI)
+    void aMemberThatRatisClosesAsUnlistedIsReopenedAndTakesEntries() throws Exception {
+        peers.removeLast();
+        start(0);
+        start(1);
+        int leader = leader();
+        int other = 1 - leader;
+        put(group(leader), "a", "one");
+        CompletableFuture<ConsensusGroup> reopened = new CompletableFuture<>();
+        nodes[other].reopenStopped(() -> true, reopened::complete);
+
+        group(leader).setMembers(List.of(peers.get(leader))).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        assertThat(reopened.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).failure())
+                .isEmpty();
+
+        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            group(leader).setMembers(peers).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            put(group(leader()), "a", "two");
+            assertThat(get(group(other), "a")).isEqualTo("two");
+        });
+    }
+
     /** The leader offers its checkpoint all the while. */
     @Test
     void aPeerThatTakesLongToOpenMissesNothing() throws Exception {
