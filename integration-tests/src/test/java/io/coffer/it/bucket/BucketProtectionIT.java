@@ -88,7 +88,9 @@ class BucketProtectionIT {
                         .getObjectAsBytes(get -> get.bucket("home").key(key))
                         .asUtf8String())
                 .containsExactly("", "x", "y");
-        assertThat(bytesOnDisks(admin, "home")).as("two copies of two bytes").isEqualTo(4);
+        assertThat(bytesOnDisks(admin, "home"))
+                .as("two copies of two bytes, each with its tag")
+                .isEqualTo(2 * 2 * (1 + 16));
         assertThat(bytesOnDisks(admin, "plain/inlined")).isZero();
     }
 
