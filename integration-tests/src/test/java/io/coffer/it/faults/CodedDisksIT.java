@@ -9,17 +9,16 @@ import io.coffer.it.KnownObjects;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
+import io.coffer.it.StoredChunk;
 import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,15 +36,6 @@ class CodedDisksIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Map<String, String> CODED = Map.of("COFFER_STORAGE_PROTECTION", "ec-4+2");
     private static final String STRIPE = "length-" + (1 << 20);
-
-    // The layout of segments is that of docs/internals/formats.
-    private static final int PAGE = 4096;
-    private static final int FIRST_RECORD = 2 * PAGE;
-    private static final String CHUNK_RECORD = "COFRRECD\0\1\1";
-    private static final int DATA_OFFSET_FIELD = 108;
-
-    /** No segment of this test is filled further. */
-    private static final int WRITTEN_BYTES = 16 << 20;
 
     @TempDir
     private Path directory;
@@ -98,7 +88,7 @@ class CodedDisksIT {
             objects.putAroundAStripe(4);
             awaitAllWhole(store, process);
             for (Path disk : disks.subList(4, DISKS)) {
-                damageEachChunk(disk, (file, data) -> file.setLength(data + PAGE));
+                damageEachChunk(disk, (file, data) -> file.setLength(Math.min(file.length(), data + 4096)));
             }
             objects.checkAll();
             objects.put("later", 3_000_000);
@@ -178,28 +168,12 @@ class CodedDisksIT {
     }
 
     private static void damageEachChunk(Path disk, Damage damage) throws IOException {
-        int damaged = 0;
-        try (Stream<Path> all = Files.list(disk.resolve("disk/segments"))) {
-            for (Path segment :
-                    all.filter(file -> file.toString().endsWith(".seg")).toList()) {
-                try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-                    for (long record = FIRST_RECORD; record < Math.min(file.length(), WRITTEN_BYTES); record += PAGE) {
-                        if (isChunk(file, record)) {
-                            file.seek(record + DATA_OFFSET_FIELD);
-                            damage.apply(file, record + file.readInt());
-                            damaged++;
-                        }
-                    }
-                }
+        List<StoredChunk> chunks = StoredChunk.below(disk);
+        assertThat(chunks).as("chunks on %s", disk).isNotEmpty();
+        for (StoredChunk chunk : chunks) {
+            try (RandomAccessFile file = new RandomAccessFile(chunk.segment().toFile(), "rw")) {
+                damage.apply(file, chunk.data());
             }
         }
-        assertThat(damaged).as("chunks on %s", disk).isPositive();
-    }
-
-    private static boolean isChunk(RandomAccessFile file, long position) throws IOException {
-        byte[] beginning = new byte[CHUNK_RECORD.length()];
-        file.seek(position);
-        file.readFully(beginning);
-        return new String(beginning, StandardCharsets.ISO_8859_1).equals(CHUNK_RECORD);
     }
 }

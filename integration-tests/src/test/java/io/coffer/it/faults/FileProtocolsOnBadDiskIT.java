@@ -9,11 +9,11 @@ import io.coffer.it.CofferCommand;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
+import io.coffer.it.StoredChunk;
 import io.coffer.it.sftp.SftpStore;
 import io.coffer.it.store.Store;
 import io.coffer.it.swift.SwiftStore;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +143,11 @@ class FileProtocolsOnBadDiskIT {
         require(
                 SWIFT
                         + "static?multipart-manifest=put -X PUT -d '[{\"path\":\"files/parts/1\"},{\"path\":\"files/parts/2\"}]'");
-        destroy(Arrays.copyOfRange(bytes, 4_000_000, 4_000_016));
+        List<StoredChunk> chunks = StoredChunk.below(disk.root()).stream()
+                .filter(chunk -> chunk.holds(bytes.length))
+                .toList();
+        assertThat(chunks).hasSize(1);
+        assertThat(chunks.getFirst().destroy(4_000_000)).isTrue();
 
         for (String transfer : List.of(
                 SFTP + "'get files/parts/2 got'",
@@ -161,28 +165,6 @@ class FileProtocolsOnBadDiskIT {
                         .headObject(head -> head.bucket(BUCKET).key("parts/2"))
                         .contentLength())
                 .isEqualTo(bytes.length);
-    }
-
-    private void destroy(byte[] stored) throws IOException {
-        String wanted = new String(stored, StandardCharsets.ISO_8859_1);
-        int destroyed = 0;
-        try (Stream<Path> files = Files.walk(disk.root().resolve("store/disk"))) {
-            for (Path path :
-                    files.filter(file -> file.toFile().length() > 1 << 20).toList()) {
-                try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-                    byte[] start = new byte[(int) Math.min(file.length(), 64 << 20)];
-                    file.readFully(start);
-                    int at = new String(start, StandardCharsets.ISO_8859_1).indexOf(wanted);
-                    if (at >= 0) {
-                        file.seek(at);
-                        file.write(new byte[stored.length]);
-                        file.getFD().sync();
-                        destroyed++;
-                    }
-                }
-            }
-        }
-        assertThat(destroyed).isOne();
     }
 
     private void fill() throws Exception {

@@ -1,23 +1,16 @@
 package io.coffer.it.model;
 
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.suite.LiveFiles;
 import io.coffer.it.LoopFileSystem;
+import io.coffer.it.StoredChunk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Destroys every chunk of two old versions, changes the tag of a third, and rolls their bucket back. It is no bucket of the model, whose faults lose nothing. */
@@ -29,13 +22,6 @@ final class LostChunks {
 
     /** No client writes a chunk of about this length. */
     private static final int LOST_BYTES = 3_456_789;
-
-    /** The layout of a record, from docs/internals/formats/segment.md. */
-    private static final int PAGE = 4096;
-
-    private static final ByteBuffer MAGIC = StandardCharsets.US_ASCII.encode("COFRRECD");
-    private static final int DATA_OFFSET = 108;
-    private static final int DATA_LENGTH = 112;
 
     private final Scene scene;
     private final Site store;
@@ -109,7 +95,11 @@ final class LostChunks {
             int before = count;
             List<Path> segments = segments();
             for (Path segment : segments) {
-                count += destroyChunks(segment);
+                for (StoredChunk chunk : StoredChunk.in(segment)) {
+                    if (chunk.holds(LOST_BYTES) && chunk.destroy(0)) {
+                        count++;
+                    }
+                }
             }
             if (count == before && segments.stream().allMatch(Files::exists)) {
                 return count;
@@ -121,40 +111,10 @@ final class LostChunks {
         List<Path> segments = new ArrayList<>();
         for (Host host : store.hosts) {
             for (LoopFileSystem disk : host.disks) {
-                try (Stream<Path> folders = LiveFiles.walk(disk.root()).filter(path -> path.endsWith("segments"))) {
-                    for (Path folder : folders.toList()) {
-                        try (Stream<Path> files = Files.list(folder)) {
-                            files.filter(file -> file.toString().endsWith(".seg"))
-                                    .forEach(segments::add);
-                        }
-                    }
-                }
+                segments.addAll(StoredChunk.segmentsBelow(disk.root()));
             }
         }
         return segments;
-    }
-
-    /** Encryption makes a chunk a little longer than its object. */
-    private static int destroyChunks(Path segment) throws IOException {
-        int count = 0;
-        try (FileChannel file = FileChannel.open(segment, READ, WRITE)) {
-            ByteBuffer header = ByteBuffer.allocate(DATA_LENGTH + Long.BYTES);
-            for (long at = 0; file.read(header.clear(), at) == header.capacity(); at += PAGE) {
-                long surplus = header.getLong(DATA_LENGTH) - LOST_BYTES;
-                if (header.slice(0, MAGIC.remaining()).equals(MAGIC) && surplus >= 0 && surplus < PAGE) {
-                    ByteBuffer page = ByteBuffer.allocate(PAGE);
-                    long data = at + header.getInt(DATA_OFFSET);
-                    if (file.read(page, data) == PAGE && !page.flip().equals(ByteBuffer.allocate(PAGE))) {
-                        file.write(ByteBuffer.allocate(PAGE), data);
-                        file.force(false);
-                        count++;
-                    }
-                }
-            }
-        } catch (NoSuchFileException _) {
-            // Compaction has removed the segment, and the next search finds its chunks.
-        }
-        return count;
     }
 
     private static String route(String part) {

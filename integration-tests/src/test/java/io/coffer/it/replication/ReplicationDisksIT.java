@@ -18,19 +18,17 @@ import io.coffer.common.suite.Suite;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
+import io.coffer.it.StoredChunk;
 import io.coffer.it.identity.Forwarder;
 import io.coffer.it.store.Store;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +43,6 @@ class ReplicationDisksIT {
     private static final Map<String, Integer> SIZES = Map.of("small", 300_000, "medium", 2 << 20, "large", 17 << 20);
 
     private static final String DAMAGED = "damaged-";
-    private static final String MARK = "the place of the damage";
 
     @TempDir
     private Path directory;
@@ -140,13 +137,9 @@ class ReplicationDisksIT {
         return SIZES.keySet().stream().map(name -> prefix + name).toList();
     }
 
-    /** The mark is near the end, so that a transfer is under way when it meets the damage. */
     private static byte[] content(String key) {
         byte[] bytes = new byte[SIZES.get(key.replace(DAMAGED, ""))];
         new Random(key.hashCode()).nextBytes(bytes);
-        if (key.startsWith(DAMAGED)) {
-            System.arraycopy(MARK.getBytes(StandardCharsets.US_ASCII), 0, bytes, bytes.length - 1000, MARK.length());
-        }
         return bytes;
     }
 
@@ -246,14 +239,18 @@ class ReplicationDisksIT {
 
     @Test
     void aDamagedVersionIsNamedAndTheOthersArrive() throws Exception {
-        sound.write(DAMAGED);
         faulty.open();
-        awaitState(sound.store, sound.source, "current");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(sound.statuses("")).containsOnly("COMPLETED"));
+        List<StoredChunk> intact = StoredChunk.below(faulty.path);
+        sound.write(DAMAGED);
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(sound.statuses(DAMAGED)).containsOnly("COMPLETED"));
         faulty.line.to(List.of());
         faulty.write(DAMAGED);
         faulty.store.close();
         assertThat(faulty.process.stop()).isZero();
-        assertThat(damage())
+        assertThat(damageSince(intact))
                 .as("in the source, the replica and the old bucket")
                 .isGreaterThanOrEqualTo(3 * SIZES.size());
         faulty.start();
@@ -276,23 +273,12 @@ class ReplicationDisksIT {
                 .allMatch(one -> one.startsWith("different " + DAMAGED) && one.contains("cannot be compared"));
     }
 
-    /** Changes each mark in the segments, and returns their number. */
-    private int damage() throws IOException {
-        int count = 0;
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(faulty.path.resolve("disk"))) {
-            files = all.filter(Files::isRegularFile).toList();
+    /** Damages each later chunk near its end, so that a transfer is under way when it meets the damage. Returns their number. */
+    private int damageSince(List<StoredChunk> intact) throws IOException {
+        List<StoredChunk> added = StoredChunk.addedBelow(faulty.path, intact);
+        for (StoredChunk chunk : added) {
+            chunk.destroy(Math.max(0, chunk.length() - 100_000));
         }
-        for (Path file : files) {
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
-                for (int at = text.indexOf(MARK); at >= 0; at = text.indexOf(MARK, at + 1)) {
-                    bytes.seek(at);
-                    bytes.write('T');
-                    count++;
-                }
-            }
-        }
-        return count;
+        return added.size();
     }
 }

@@ -20,10 +20,9 @@ import io.coffer.it.CofferCommand;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
+import io.coffer.it.StoredChunk;
 import io.coffer.it.store.Store;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +31,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -103,25 +101,19 @@ class TierFaultsIT {
                     .isZero();
         }
 
-        /** Changes a byte of each chunk on the disk that has the bytes of a key from a position on. */
-        void damage(String key, int position) throws IOException {
-            String sought = new String(bytes(key, LENGTH), position, 32, StandardCharsets.ISO_8859_1);
-            int changed = 0;
-            try (Stream<Path> all = Files.walk(disk.root().resolve("data/disk"))) {
-                for (Path file :
-                        all.filter(one -> one.toFile().length() > LENGTH).toList()) {
-                    String content = Files.readString(file, StandardCharsets.ISO_8859_1);
-                    try (RandomAccessFile segment = new RandomAccessFile(file.toFile(), "rw")) {
-                        for (int at = content.indexOf(sought);
-                                at >= 0;
-                                at = content.indexOf(sought, at + 1), changed++) {
-                            segment.seek(at);
-                            segment.write(~content.charAt(at));
-                        }
-                    }
-                }
+        List<StoredChunk> chunks() throws IOException {
+            return StoredChunk.below(disk.root());
+        }
+
+        /** Damages each chunk of an object that was stored after the earlier chunks. */
+        void damageSince(List<StoredChunk> earlier) throws IOException {
+            List<StoredChunk> added = StoredChunk.addedBelow(disk.root(), earlier).stream()
+                    .filter(chunk -> chunk.holds(LENGTH))
+                    .toList();
+            assertThat(added).isNotEmpty();
+            for (StoredChunk chunk : added) {
+                chunk.destroy(1000);
             }
-            assertThat(changed).isPositive();
         }
     }
 
@@ -207,10 +199,11 @@ class TierFaultsIT {
     @Test
     @Order(4)
     void aDamagedCopyIsReadFromTheTierAndFetchedAgain() throws Exception {
+        List<StoredChunk> earlier = here.chunks();
         putTiered("damaged", "COLD");
         restore(store, BUCKET, "damaged", 1);
         awaitNoBacklog(store);
-        here.damage("damaged", 1000);
+        here.damageSince(earlier);
 
         assertReadable("damaged");
 
@@ -253,12 +246,13 @@ class TierFaultsIT {
     void bytesThatTheRemoteHasDamagedOrLostAreNeverCalledWhole() throws Exception {
         await().atMost(PATIENCE).until(() -> here.write("probe") == 200);
         List<String> before = keys(far.client(), BUCKET);
+        List<StoredChunk> earlier = far.chunks();
         putTiered("rotten", "WARM");
         String name = keys(far.client(), BUCKET).stream()
                 .filter(key -> !before.contains(key))
                 .findFirst()
                 .orElseThrow();
-        far.damage("rotten", 1000);
+        far.damageSince(earlier);
 
         assertThat(store.request("GET", "/" + BUCKET + "/rotten").send().status())
                 .isEqualTo(503);
