@@ -170,13 +170,15 @@ class NamesakesTest extends TenantsFixture {
     }
 
     @Test
-    void aGrantThatAnEarlierReleaseLeftBehindEndsButATrustPolicyMayNameAFutureUser() throws RequestException {
+    void aGrantThatAnInterruptedDeletionLeftBehindEndsButATrustPolicyMayNameAFutureUser() throws RequestException {
         succeeds(request(lab, "s3", "PUT", "/own", ""));
         call("POST accounts/lab/users {'name':'ann'}");
         putPolicy(lab, "own", statement("Allow", "Principal", arn("user/ann")).replace("data", "own"));
+        putPolicy(office, "data", statement("Allow", "Principal", arn("user/ann")));
         User ann = identities.entities().require(User.class, idOf("lab"), "ann");
         group.tell(new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
         assertThat(list(user("lab", "ann", "none"), "own")).isEqualTo(403);
+        assertThat(storedPolicy()).contains("user/ann#AIDA0");
 
         trust(arn("user/bob"));
         assertThat(access(newUser("bob"))).containsExactly(403, 200);

@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the grants of bucket policies and trust policies with the user or role that they were made for. Before a name becomes free,
@@ -108,12 +107,13 @@ public final class NamedPrincipals {
     }
 
     /**
-     * Precedes a creation or a rename. A bucket policy names only users and roles that exist, so a free name in one means a former holder,
-     * whom an earlier release has deleted. A trust policy may name a future one.
+     * Precedes a creation or a rename. A bucket policy names only users and roles that exist, so a free name in one means a former holder.
+     * It is left in a policy of any account if a gateway stops between a commit and the pinning that follows. A trust policy may name a
+     * future holder.
      */
     void beforeTaking(Entity newcomer) throws RequestException {
         if (isPrincipal(newcomer)) {
-            pinInBuckets(newcomer.account(), Plan.only(List.of(Pinning.toNobody(newcomer))), ALL);
+            pinInBuckets(Plan.only(List.of(Pinning.toNobody(newcomer))), ALL);
         }
     }
 
@@ -133,7 +133,7 @@ public final class NamedPrincipals {
     /** The buckets whose policies name a user or role that does not exist. */
     public List<String> bucketsWithUnheldNames() throws RefusedException, RequestException {
         List<String> names = new ArrayList<>();
-        Pages.forEach(after -> buckets(null, after), bucket -> {
+        Pages.forEach(this::buckets, bucket -> {
             if (bucket.isLive() && !unheld(principalsOf(bucket)).isEmpty()) {
                 names.add(bucket.qualifiedName());
             }
@@ -158,15 +158,14 @@ public final class NamedPrincipals {
     }
 
     private void pinEverywhere(Plan plan, Selection selection) throws RequestException {
-        pinInBuckets(null, plan, selection);
+        pinInBuckets(plan, selection);
         Pages.forEach(this::accounts, account -> pinInRoles(account.id(), plan, selection));
     }
 
-    /** @param owner null for all accounts */
-    private void pinInBuckets(@Nullable AccountId owner, Plan plan, Selection selection) throws RequestException {
+    private void pinInBuckets(Plan plan, Selection selection) throws RequestException {
         String after = "";
         do {
-            Page<Bucket> page = buckets(owner, after);
+            Page<Bucket> page = buckets(after);
             List<Bucket> withPolicy = page.items().stream()
                     .filter(bucket -> bucket.settings().revisionOf(DocumentKind.POLICY) != 0)
                     .toList();
@@ -180,8 +179,8 @@ public final class NamedPrincipals {
         } while (!after.isEmpty());
     }
 
-    private Page<Bucket> buckets(@Nullable AccountId owner, String after) throws RequestException {
-        BucketsReply page = buckets.listWithDeleted(owner, "", after, Query.MAX_PAGE);
+    private Page<Bucket> buckets(String after) throws RequestException {
+        BucketsReply page = buckets.listWithDeleted(null, "", after, Query.MAX_PAGE);
         return new Page<>(page.buckets(), page.next());
     }
 
