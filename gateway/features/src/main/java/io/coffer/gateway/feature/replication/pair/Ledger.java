@@ -77,10 +77,30 @@ final class Ledger {
         return !stamps(name).isEmpty();
     }
 
-    /** Whether a field had this value when it was last sent or received. */
-    boolean hasSeen(String name, String field, String value) throws RequestException {
+    /** Whether the other site has sent or confirmed this value of a policy, and no later one is known. */
+    boolean isShared(String name, String field, String value) throws RequestException {
         Stamp stamp = stamps(name).get(field);
         return stamp != null && stamp.present() && stamp.mark() == fingerprint(value);
+    }
+
+    /** Notes that the other site has taken an item's policy. Until then, the policy's fingerprint is inverted. */
+    void confirm(Item taken) throws RefusedException, RequestException {
+        String name = taken.name();
+        String field = PairedPrincipals.fieldOf(name);
+        Item.Part part = taken.part(field);
+        String value = part.value();
+        if (value != null) {
+            long fingerprint = fingerprint(value);
+            change(pageOf(name), page -> {
+                Map<String, Stamp> stamps = new HashMap<>(page.items.getOrDefault(name, Map.of()));
+                if (stamps.replace(
+                        field,
+                        new Stamp(part.version(), true, ~fingerprint),
+                        new Stamp(part.version(), true, fingerprint))) {
+                    page.items.put(name, stamps);
+                }
+            });
+        }
     }
 
     private Map<String, Stamp> stamps(String name) throws RequestException {
@@ -127,7 +147,10 @@ final class Ledger {
             Map<String, Item.Part> parts = new HashMap<>();
             for (String field : fields) {
                 String value = now.find(field);
-                Stamp stamp = next(known.getOrDefault(field, new Stamp(0, false, 0)), value);
+                Stamp stamp = next(
+                        known.getOrDefault(field, new Stamp(0, false, 0)),
+                        value,
+                        field.equals(PairedPrincipals.fieldOf(name)));
                 stamps.put(field, stamp);
                 if (value != null || clock.millis() - stamp.mark() < REMOVALS_COUNT.toMillis()) {
                     parts.put(field, new Item.Part(stamp.version(), value, value == null ? stamp.mark() : 0));
@@ -139,14 +162,14 @@ final class Ledger {
             return new Item(name, parts);
         }
 
-        private Stamp next(Stamp last, @Nullable String value) {
+        private Stamp next(Stamp last, @Nullable String value, boolean isPolicy) {
             if (value == null) {
                 return last.present() ? new Stamp(last.version() + 1, false, clock.millis()) : last;
             }
             long fingerprint = fingerprint(value);
-            return last.present() && last.mark() == fingerprint
+            return last.present() && (last.mark() == fingerprint || last.mark() == ~fingerprint)
                     ? last
-                    : new Stamp(last.version() + 1, true, fingerprint);
+                    : new Stamp(last.version() + 1, true, isPolicy ? ~fingerprint : fingerprint);
         }
 
         /** Takes over the versions of a merged item, for those fields that have reached their merged values. */
@@ -161,6 +184,10 @@ final class Ledger {
                     new HashMap<>(lived != null && lived.version() == life.version() ? known : Map.of());
             merged.parts().forEach((field, part) -> {
                 String value = part.value();
+                if (value != null && new Stamp(part.version(), true, ~fingerprint(value)).equals(stamps.get(field))) {
+                    // This site's policy has won, and still waits for its confirmation.
+                    return;
+                }
                 if (field.equals(Item.LIFE) || (reached != null && Objects.equals(value, reached.find(field)))) {
                     stamps.put(
                             field,

@@ -183,6 +183,9 @@ final class PairSender {
             epoch = answer.epoch();
             for (int i = 0; i < batch.size(); i++) {
                 Item item = batch.get(i);
+                if (answer.outcomes().get(i).refusal().isEmpty()) {
+                    merger.principals.afterSending(item);
+                }
                 String reason = finish(item, answer.outcomes().get(i), epoch);
                 if (!reason.isEmpty()) {
                     failed.put(item.name(), new PairProgress.Problem(item.label(), reason));

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication.pair;
 
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.EntityKind;
@@ -111,11 +112,16 @@ final class PairedPrincipals {
         });
     }
 
-    /** The threads of a rewrite take turns at the ledger. */
+    /** From now on, the other site pins the item's policy. */
+    void afterSending(Item taken) throws RefusedException, RequestException {
+        ledger.confirm(taken);
+    }
+
+    /** A policy whose offer has failed or was refused is still unsent. The threads of a rewrite take turns at the ledger. */
     private synchronized boolean isUnsent(String item) throws RequestException {
         try {
             ItemFields fields = items.read(item);
-            return fields == null || !ledger.hasSeen(item, fieldOf(item), fields.get(fieldOf(item)));
+            return fields == null || !ledger.isShared(item, fieldOf(item), fields.get(fieldOf(item)));
         } catch (PairException e) {
             // An unreadable item is not sent.
             return true;
@@ -137,7 +143,8 @@ final class PairedPrincipals {
         return fields != null && isOf(EntityKind.ROLE, item) ? fields.get(EntityItems.TRUST) : "";
     }
 
-    private static String fieldOf(String item) {
+    /** The field that holds an item's policy, if it has one. */
+    static String fieldOf(String item) {
         return isBucket(item) ? BucketItems.POLICY : EntityItems.TRUST;
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One site grants something to ann, while the other gives her name to a newcomer. */
 @Tag(Suite.FEATURES)
@@ -54,9 +55,31 @@ class PairedPrincipalsTest {
         assertBothName(PINNED);
     }
 
-    @Test
-    void aGrantThatWasRepeatedForTheNewcomerStays() throws Exception {
-        grant(a);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theGrantStaysWithHerIfItsOfferIsLost(boolean otherChangeArrives) throws Exception {
+        b.send();
+        grant(b);
+        b.losesQuestion = () -> true;
+        b.send();
+        if (otherChangeArrives) {
+            a.put("photos", DocumentKind.TAGGING, "<Tagging/>");
+            a.put(role(a).withMaxSessionSeconds(7200));
+            a.send();
+        }
+        replaceAnn(false);
+        a.send();
+        assertThat(policies(b)).isEqualTo(policiesFor(PINNED));
+
+        b.losesQuestion = () -> false;
+        a.settle();
+        assertBothName(PINNED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGrantThatWasRepeatedForTheNewcomerStays(boolean firstByOther) throws Exception {
+        grant(firstByOther ? b : a);
         a.settle();
         replaceAnn(false);
         grant(a);
