@@ -52,7 +52,8 @@ final class Items {
         order = List.copyOf(kinds.keySet());
     }
 
-    private static boolean isOfSafeguards(String name) {
+    /** These items cannot clash in a new pairing. */
+    static boolean isOfSafeguards(String name) {
         return name.equals(RuleItems.NAME) || name.startsWith(DeviceItems.KIND + ':');
     }
 
@@ -67,11 +68,6 @@ final class Items {
             names.addAll(namesOf(kind));
         }
         return names;
-    }
-
-    /** The names that can clash in a new pairing. */
-    List<String> namesWithoutSafeguards() throws RefusedException, RequestException {
-        return names().stream().filter(name -> !isOfSafeguards(name)).toList();
     }
 
     PairCalls.Claim claim(boolean withOperators) throws PairException, RefusedException, RequestException {

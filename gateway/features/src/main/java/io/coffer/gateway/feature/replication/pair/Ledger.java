@@ -67,9 +67,23 @@ final class Ledger {
     List<String> names() throws RequestException {
         List<String> names = new ArrayList<>();
         for (int page = 0; page < PAGES; page++) {
-            names.addAll(own(stored(page).read().value()).keySet());
+            names.addAll(own(stored(metadata, page).read().value()).keySet());
         }
         return names;
+    }
+
+    /** The names of the fields of all items, removed or not, from whichever pairing has last written each page. */
+    static Map<String, Set<String>> remembered(MetadataService metadata) throws RequestException {
+        Map<String, Set<String>> fields = new HashMap<>();
+        for (int page = 0; page < PAGES; page++) {
+            stored(metadata, page)
+                    .read()
+                    .value()
+                    .items()
+                    .forEach((name, stamps) ->
+                            fields.computeIfAbsent(name, _ -> new HashSet<>()).addAll(stamps.keySet()));
+        }
+        return fields;
     }
 
     /** Whether it knows an item, even as a deleted one. */
@@ -104,11 +118,11 @@ final class Ledger {
     }
 
     private Map<String, Stamp> stamps(String name) throws RequestException {
-        return own(stored(pageOf(name)).read().value()).getOrDefault(name, Map.of());
+        return own(stored(metadata, pageOf(name)).read().value()).getOrDefault(name, Map.of());
     }
 
     void change(int number, Work work) throws RefusedException, RequestException {
-        stored(number).update(before -> {
+        stored(metadata, number).update(before -> {
             Page page = new Page(own(before));
             work.on(page);
             return page.items.equals(own(before))
@@ -121,7 +135,7 @@ final class Ledger {
         return page.pairing().equals(pairing) ? page.items() : Map.of();
     }
 
-    private NamedValue<LedgerPage, RequestException> stored(int page) {
+    private static NamedValue<LedgerPage, RequestException> stored(MetadataService metadata, int page) {
         return new NamedValue<>(
                 metadata, ValueNames.PAIR_LEDGER + page, LedgerPage.EMPTY, LedgerPage::decode, LedgerPage::encode);
     }

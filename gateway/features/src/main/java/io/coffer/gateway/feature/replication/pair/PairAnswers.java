@@ -131,7 +131,9 @@ public final class PairAnswers {
 
     private PairCalls.Texts clashes(List<Item> theirs, boolean merges) throws PairException, RequestException {
         List<String> clashes = new ArrayList<>();
+        RemovedRights removed = new RemovedRights(parts.metadata());
         for (Item item : theirs) {
+            clashes.addAll(RemovedRights.clashes(removed.describe(item.name(), items.read(item.name())), item));
             ItemFields fields = item.fields();
             if (fields != null) {
                 items.with(item.name(), (kind, id) -> kind.clash(id, fields, merges))

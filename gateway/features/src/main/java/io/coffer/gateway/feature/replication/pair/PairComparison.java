@@ -8,9 +8,13 @@ import io.coffer.gateway.feature.replication.pair.Pairs.Parts;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the items of this site with those of the other one, before a pairing or during it. Thread-safe. */
 record PairComparison(Parts parts, Items items, LocalSite site) {
@@ -18,28 +22,45 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
     private static final int MAX_LISTED = 1000;
     private static final int MAX_LISTED_CLASHES = 100;
 
-    /** Refuses a new pairing if both sites have names that cannot be joined. */
+    /** Refuses a new pairing if both sites have names that cannot be joined, or if it would bring back {@link RemovedRights}. */
     void requireNoClashes(PairCalls.Line line, PairMember self, boolean merges)
             throws PairException, RefusedException, RemoteException, RequestException {
         List<String> clashes = new ArrayList<>();
+        RemovedRights removed = new RemovedRights(parts.metadata());
+        Set<String> names = new LinkedHashSet<>(items.names());
+        names.addAll(removed.names());
         forAll(
-                items.namesWithoutSafeguards(),
+                names.stream().filter(name -> !Items.isOfSafeguards(name)).toList(),
+                removed::describe,
                 batch -> clashes.addAll(line.call(
                                 PairCalls.CHECK,
                                 new PairCalls.Question(self, "", batch, merges, null, null, null, null),
                                 PairCalls.Texts.class)
                         .texts()));
+        List<String> revived = clashes.stream()
+                .filter(clash -> clash.startsWith(RemovedRights.CLASH))
+                .map(clash -> clash.substring(RemovedRights.CLASH.length()))
+                .toList();
+        if (!revived.isEmpty()) {
+            throw new PairException(
+                    "nothing was changed, because the pairing would bring back rights that only one cluster has removed: "
+                            + listed(revived)
+                            + ". Remove each at the other cluster too, or disable the user or key there");
+        }
         if (!clashes.isEmpty()) {
             throw new PairException(
-                    "nothing was changed, because both clusters have these names: "
-                            + clashes.stream().limit(MAX_LISTED_CLASHES).collect(Collectors.joining(", "))
-                            + (clashes.size() > MAX_LISTED_CLASHES
-                                    ? " and " + (clashes.size() - MAX_LISTED_CLASHES) + " more"
-                                    : "")
+                    "nothing was changed, because both clusters have these names: " + listed(clashes)
                             + (merges
                                     ? ". They cannot be joined, so delete or rename each at one of the sites"
                                     : ". With --merge, tenants are joined, and so are buckets that have the same owner and region"));
         }
+    }
+
+    private static String listed(List<String> clashes) {
+        return clashes.stream().limit(MAX_LISTED_CLASHES).collect(Collectors.joining(", "))
+                + (clashes.size() > MAX_LISTED_CLASHES
+                        ? " and " + (clashes.size() - MAX_LISTED_CLASHES) + " more"
+                        : "");
     }
 
     Comparison compare(PairCalls.Line line) throws PairException, RefusedException, RemoteException, RequestException {
@@ -49,7 +70,7 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
         line.greet(greeting);
         List<String> names = items.names();
         List<PairProgress.Problem> differences = new ArrayList<>();
-        forAll(names, batch -> {
+        forAll(names, (name, fields) -> fields == null ? new Item(name, Map.of()) : Item.of(name, fields), batch -> {
             List<String> found = line.call(
                             PairCalls.COMPARE, new PairCalls.Question(self, pairing.id(), batch), PairCalls.Texts.class)
                     .texts();
@@ -84,13 +105,15 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
         void take(List<Item> batch) throws RemoteException, RequestException;
     }
 
-    private void forAll(List<String> names, Batches batches) throws PairException, RemoteException, RequestException {
+    /** Leaves out the items that have no parts. */
+    private void forAll(List<String> names, BiFunction<String, @Nullable ItemFields, Item> describe, Batches batches)
+            throws PairException, RemoteException, RequestException {
         for (int from = 0; from < names.size(); from += COMPARED_AT_ONCE) {
             List<Item> read = new ArrayList<>();
             for (String name : names.subList(from, Math.min(names.size(), from + COMPARED_AT_ONCE))) {
-                ItemFields fields = items.read(name);
-                if (fields != null) {
-                    read.add(Item.of(name, fields));
+                Item item = describe.apply(name, items.read(name));
+                if (!item.parts().isEmpty()) {
+                    read.add(item);
                 }
             }
             for (List<Item> batch : PairSender.batches(read)) {
