@@ -102,7 +102,7 @@ final class ChangedBehaviour {
                         + " 'coffer admin delivery links BUCKET' and 'delivery keys BUCKET' name the creators. Replace those of people who have left");
         addNamed(
                 published,
-                "a denial in a bucket's policy also binds the visitors of its public delivery host, and the individual setting"
+                "a denial in a bucket's policy also binds the visitors of its public delivery host, and the setting"
                         + " s3.public-access=deny closes that host to them. Check the settings and policies of the buckets %s");
         addNamed(
                 unread,

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Switches {
     public static final Switches DEFAULT =
-            new Switches(Switch.all().stream().map(Switches::unset).toArray(Position<?>[]::new));
+            new Switches(Switch.all().stream().map(Switches::unset).toArray(Position<?>[]::new), null);
 
     private final Position<?>[] positions;
+    private final @Nullable Position<?> deliveryDenial;
 
     /**
      * The value of one switch.
@@ -49,8 +50,9 @@ public final class Switches {
         }
     }
 
-    private Switches(Position<?>[] positions) {
+    private Switches(Position<?>[] positions, @Nullable Position<?> deliveryDenial) {
         this.positions = positions;
+        this.deliveryDenial = deliveryDenial;
     }
 
     private static <T> Position<T> unset(Switch<T> which) {
@@ -110,9 +112,25 @@ public final class Switches {
         if (layer.isEmpty()) {
             return this;
         }
-        return new Switches(Stream.of(positions)
+        Position<?>[] lower = Stream.of(positions)
                 .map(above -> below(above, level, layer, profile))
-                .toArray(Position<?>[]::new));
+                .toArray(Position<?>[]::new);
+        Position<?> access = lower[Switch.PUBLIC_ACCESS.index()];
+        boolean denies = !access.equals(position(Switch.PUBLIC_ACCESS))
+                && access.value() == Choices.PublicAccessMode.DENY
+                && (access.profile().isEmpty() || (profile != null && !publishesByDelivery(profile.values())));
+        return new Switches(lower, denies ? access : deliveryDenial);
+    }
+
+    /** Such a profile imitates a provider that closes S3 in order to publish through its delivery hosts. */
+    private static boolean publishesByDelivery(Layer profile) {
+        return profile.find(Switch.DELIVERY_POLICY) == Choices.DeliveryPolicy.PUBLIC
+                || profile.find(Switch.ACCESS_MODE) == Choices.AccessMode.CDN_ORIGIN;
+    }
+
+    /** The {@code s3.public-access=deny} of any level that closes public delivery hosts too; null for none. */
+    public @Nullable Position<?> deliveryDenial() {
+        return deliveryDenial;
     }
 
     private static <T> Position<T> below(Position<T> above, Level level, Layer layer, @Nullable Profile profile) {

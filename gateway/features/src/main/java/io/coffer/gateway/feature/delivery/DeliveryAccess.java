@@ -123,7 +123,7 @@ public final class DeliveryAccess {
         if (owner.blocksPublic()) {
             return State.blockedBy("the bucket's account");
         }
-        Switches.Position<?> denial = individualDenial(switches);
+        Switches.Position<?> denial = switches.deliveryDenial();
         if (denial != null) {
             return new State(
                     Choices.DeliveryPolicy.SIGNED,
@@ -131,18 +131,6 @@ public final class DeliveryAccess {
                             + denial.source() + ".");
         }
         return hasOwnBlock(bucket, switches) ? State.blockedBy("the bucket") : State.PUBLIC;
-    }
-
-    /**
-     * Finds an individual setting that denies public access, even beneath the profile of a lower level. The denial of a profile does not count,
-     * because the providers that profiles imitate close S3 and publish through their delivery hosts.
-     */
-    private static Switches.@Nullable Position<?> individualDenial(Switches switches) {
-        Switches.Position<Choices.PublicAccessMode> position = switches.position(Switch.PUBLIC_ACCESS);
-        while (position != null && !position.profile().isEmpty()) {
-            position = position.beneath();
-        }
-        return position != null && position.value() == Choices.PublicAccessMode.DENY ? position : null;
     }
 
     /** Where the profile of a higher level denies public access through S3, every bucket is given a block, which then says nothing of its owner's will. */

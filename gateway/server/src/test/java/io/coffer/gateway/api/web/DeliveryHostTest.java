@@ -108,6 +108,25 @@ final class DeliveryHostTest extends DeliveryFixture {
     }
 
     @Test
+    void theDenialOfAProfileClosesTheHostUnlessThatProfilePublishesThere() {
+        tls = "1.3";
+        policy("public");
+        asRoot("PUT profiles/closed {'switches':{'s3.public-access':'deny'}}");
+        asRoot("PATCH accounts/lab/profile {'profile':'closed'}");
+        aSecondPasses();
+        says(get(ONE), 403, "s3.public-access is deny, set by the account's profile closed");
+
+        call("PATCH buckets/media/profile {'profile':'kontenum'}");
+        aSecondPasses();
+        says(get(ONE), 403, "s3.public-access is deny, set by the account's profile closed");
+
+        asRoot("PUT profiles/origin {'switches':{'s3.public-access':'deny','delivery.policy':'public'}}");
+        asRoot("PATCH accounts/lab/profile {'profile':'origin'}");
+        aSecondPasses();
+        has(get(ONE), 200, "0123456789");
+    }
+
+    @Test
     void theWebsiteOfADisabledAccountIsClosed() throws Exception {
         asRoot("PATCH profile {'switches':{'website.hosts':'{bucket}.site.{domain}'}}");
         configure(
