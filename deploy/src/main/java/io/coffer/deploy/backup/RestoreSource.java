@@ -21,6 +21,12 @@ import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.migration.MigrationPlan;
+import io.coffer.gateway.access.identity.NamedPrincipals;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.bucket.BucketService;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.restore.DiskSurvey;
@@ -33,11 +39,13 @@ import java.io.InputStream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -216,6 +224,7 @@ public final class RestoreSource implements Closeable {
                 founder,
                 WallClock.SYSTEM.millis());
         if (states.version() > version) {
+            endUnheldGrants(states);
             tell("Objects were encrypted after this backup, so the restored store has cluster version "
                     + states.version() + " and cannot be rolled back to an earlier release.");
         }
@@ -228,6 +237,20 @@ public final class RestoreSource implements Closeable {
                     + ". They stay until you let them go: 'coffer admin orphan list' shows them after a day.");
         }
         return positions;
+    }
+
+    /** Does the work of {@code upgrade finish}, which a store with the newest version never runs. */
+    static void endUnheldGrants(RestoredMetadata states) throws IOException {
+        InstantSource clock = WallClock.SYSTEM::now;
+        MetadataService metadata =
+                new MetadataService(states.systemClient(), clock, ThreadLocalRandom::current, Duration.ofMinutes(1));
+        BucketCache cache = new BucketCache(metadata, clock);
+        try {
+            new NamedPrincipals(metadata, new BucketService(metadata, cache), new BucketDocuments(metadata, cache))
+                    .endUnheldGrants();
+        } catch (RequestException e) {
+            throw new IOException("the grants to deleted users could not be ended: " + e.getMessage(), e);
+        }
     }
 
     /** The number of versions that the surveyed disks cannot supply. It is known after {@link #renew}. */

@@ -13,6 +13,8 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
@@ -58,6 +60,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -294,6 +297,30 @@ public final class RestoredMetadata implements AutoCloseable {
     /** Writes a named value, whatever it was before. */
     public void replace(String name, ByteBuffer value) throws RefusedException {
         var _ = NamedValue.ofBytes(new Calls(), name).rewrite(_ -> value);
+    }
+
+    /** A client that reaches only the system group. Several threads may use it while no other method runs. */
+    public MetadataClient systemClient() {
+        return new MetadataClient() {
+            @Override
+            public synchronized <R extends Reply> CompletableFuture<R> submit(
+                    GroupId group, RequestId request, Command<R> command) {
+                try {
+                    return CompletableFuture.completedFuture(new Calls().submit((SystemGroupCommand<R>) command));
+                } catch (RefusedException e) {
+                    return CompletableFuture.failedFuture(e);
+                }
+            }
+
+            @Override
+            public synchronized <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
+                try {
+                    return CompletableFuture.completedFuture(ask((SystemGroupQuery<R>) query));
+                } catch (RefusedException e) {
+                    return CompletableFuture.failedFuture(e);
+                }
+            }
+        };
     }
 
     /** Calls to the restored system group. */
