@@ -110,7 +110,7 @@ export const de: typeof en = {
   publicKey: "Öffentlicher Schlüssel",
   fingerprint: "Fingerabdruck",
   sftpName: (name) => `Mit einem SSH-Schlüssel oder dem Passwort meldet sich dieser Benutzer bei SFTP als ${name} an.`,
-  removeSshKeyText: "Mit dem Schlüssel ist keine Anmeldung mehr möglich, und alle Sitzungen des Benutzers enden.",
+  removeSshKeyText: "Mit dem Schlüssel ist keine Anmeldung mehr möglich, und seine offenen Sitzungen enden.",
   sshKeyRemoved: "Der SSH-Schlüssel wurde gelöscht.",
   inNoGroup: "Dieser Benutzer ist in keiner Gruppe.",
   removeFromGroup: "Aus der Gruppe entfernen",

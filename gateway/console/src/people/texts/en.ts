@@ -104,7 +104,7 @@ export const en = {
   publicKey: "Public key",
   fingerprint: "Fingerprint",
   sftpName: (name: string) => `With an SSH key or the password, this user logs in to SFTP as ${name}.`,
-  removeSshKeyText: "The key can no longer log in, and all sessions of the user end.",
+  removeSshKeyText: "The key can no longer log in, and its open sessions end.",
   sshKeyRemoved: "The SSH key was deleted.",
   inNoGroup: "This user is in no group.",
   removeFromGroup: "Remove from group",

@@ -103,7 +103,7 @@ export const ko: typeof en = {
   publicKey: "공개 키",
   fingerprint: "지문",
   sftpName: (name) => `이 사용자는 SSH 키 또는 비밀번호로 SFTP에 로그인합니다. 로그인 이름: ${name}`,
-  removeSshKeyText: "이 키로는 더 이상 로그인할 수 없으며 사용자의 모든 세션이 종료됩니다.",
+  removeSshKeyText: "이 키로는 더 이상 로그인할 수 없으며 이 키로 시작한 세션이 종료됩니다.",
   sshKeyRemoved: "SSH 키를 삭제했습니다.",
   inNoGroup: "이 사용자는 어떤 그룹에도 속해 있지 않습니다.",
   removeFromGroup: "그룹에서 제거",

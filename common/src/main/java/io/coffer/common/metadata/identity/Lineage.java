@@ -11,12 +11,25 @@ import io.coffer.proto.metadata.IdentityMessages;
  * @param entity the id of a user or an identity provider of the account; empty for the account's root
  * @param epoch the user's {@link User#sessionEpoch}
  * @param accessKey the permanent key that asked for the session; empty after a login
- * @param secretMark tells that key's secret from its others
+ * @param secretMark tells that key's secret from its others; after a login, the {@link SshKey#mark} of the SSH key or 0
  */
 public record Lineage(AccountId account, String entity, long epoch, String accessKey, long secretMark) {
     /** The lineage of a user's login. */
     public static Lineage of(User user) {
         return new Lineage(user.account(), user.id(), user.sessionEpoch(), "", 0);
+    }
+
+    /** The lineage of a login that also ends with its SSH key. */
+    public static Lineage of(User user, SshKey key) {
+        return new Lineage(user.account(), user.id(), user.sessionEpoch(), "", key.mark());
+    }
+
+    /** Whether the user has neither revoked the session nor withdrawn the SSH key that began it. */
+    public boolean holdsFor(User user) {
+        return user.sessionEpoch() == epoch
+                && (!accessKey.isEmpty()
+                        || secretMark == 0
+                        || user.sshKeys().stream().anyMatch(key -> key.enabled() && key.mark() == secretMark));
     }
 
     /** The lineage of a sign-in by an account's root. Each password has its own salt, and so its own epoch. */

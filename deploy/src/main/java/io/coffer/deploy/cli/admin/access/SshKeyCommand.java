@@ -42,7 +42,7 @@ public final class SshKeyCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "delete", description = "Remove a key, which ends all sessions of its user.")
+    @Command(name = "delete", description = "Remove a key, which ends the sessions that it has begun.")
     int remove(
             @Parameters(paramLabel = "USER") String user,
             @Parameters(paramLabel = "ID", description = "The key's id, which 'ssh-key list' shows.") String id,

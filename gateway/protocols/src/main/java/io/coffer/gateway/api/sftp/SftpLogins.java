@@ -2,6 +2,7 @@ package io.coffer.gateway.api.sftp;
 
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.Credential;
 import io.coffer.gateway.access.auth.FlatRights;
@@ -72,10 +73,11 @@ public record SftpLogins(Identities identities, Federation federation, InstantSo
     S3Bridge.Proof withKey(String name, String publicKey) throws RequestException {
         checkName(name);
         User user = find(name).orElseThrow(() -> refused("there is no such user"));
-        if (user.sshKeys().stream().noneMatch(key -> key.enabled() && key.key().equals(publicKey))) {
-            throw refused("the user has no enabled SSH key " + SshKeys.fingerprint(publicKey));
-        }
-        return begin(user, Session.Terms.NONE);
+        SshKey proven = user.sshKeys().stream()
+                .filter(key -> key.enabled() && key.key().equals(publicKey))
+                .findFirst()
+                .orElseThrow(() -> refused("the user has no enabled SSH key " + SshKeys.fingerprint(publicKey)));
+        return proofOf(identities.sessions().ofSshKey(user, proven, LIFE).token());
     }
 
     private Optional<Identity.Signed> holderOf(String accessKey, Secret secret) throws RequestException {
@@ -122,10 +124,13 @@ public record SftpLogins(Identities identities, Federation federation, InstantSo
     }
 
     private S3Bridge.Proof begin(User user, Session.Terms terms) throws RequestException {
-        String token = identities
+        return proofOf(identities
                 .sessions()
                 .ofLogin(user, terms, LIFE, SessionTokens.Use.BEARER)
-                .token();
+                .token());
+    }
+
+    private S3Bridge.Proof proofOf(String token) {
         return () -> standing(identities.sessions().bearer(token));
     }
 

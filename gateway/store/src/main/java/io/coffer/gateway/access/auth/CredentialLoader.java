@@ -200,7 +200,7 @@ final class CredentialLoader {
         boolean stands = account(source).enabled()
                 && source.account().id().equals(lineage.account())
                 && (origin != null || lineage.entity().isEmpty())
-                && (user == null || user.enabled() && user.sessionEpoch() == lineage.epoch());
+                && (user == null || user.enabled() && lineage.holdsFor(user));
         long expires = Math.min(session.expiresMillis(), signsUntil(source.key(), lineage));
         if (!stands || expires == 0) {
             return null;

@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -202,6 +203,14 @@ public final class Entities {
         return store.change(() -> {
             E before = current(entity);
             E after = change.of(before);
+            if (before instanceof User was
+                    && after instanceof User now
+                    && was.sshKeys().stream()
+                            .anyMatch(key -> key.enabled() && !now.sshKeys().contains(key))
+                    && !store.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
+                // A gateway of release 0.5.0 does not know which SSH key has begun a session.
+                after = same(after, now.withoutSessions());
+            }
             return put(
                     caller,
                     before,

@@ -3,6 +3,7 @@ package io.coffer.gateway.access.identity;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.ClusterCredentials;
 import io.coffer.gateway.access.auth.Credential;
@@ -64,6 +65,11 @@ public final class Sessions {
     public Issued ofLogin(User user, Session.Terms terms, Duration life, SessionTokens.Use use)
             throws RequestException {
         return issue(null, true, Lineage.of(user), terms, life, use);
+    }
+
+    /** The bearer session of a user who has proved to hold an SSH key. */
+    public Issued ofSshKey(User user, SshKey key, Duration life) throws RequestException {
+        return issue(null, true, Lineage.of(user, key), Session.Terms.NONE, life, SessionTokens.Use.BEARER);
     }
 
     private Issued issue(

@@ -121,21 +121,16 @@ public final class SshKeys {
                         new RequestException(RequestError.NO_SUCH_ENTITY, "The user has no SSH key with this id."));
     }
 
-    /** Also ends the user's sessions, because some may have begun with the key. */
     public static User remove(User user, String id) throws RequestException {
         SshKey removed = require(user, id);
-        return user.withSshKeys(user.sshKeys().stream()
-                        .filter(key -> !key.equals(removed))
-                        .toList())
-                .withoutSessions();
+        return user.withSshKeys(
+                user.sshKeys().stream().filter(key -> !key.equals(removed)).toList());
     }
 
-    /** Disabling a key ends the user's sessions too. */
     public static User setEnabled(User user, String id, boolean enabled) throws RequestException {
         SshKey before = require(user, id);
-        User changed = user.withSshKeys(user.sshKeys().stream()
+        return user.withSshKeys(user.sshKeys().stream()
                 .map(key -> key.equals(before) ? key.withEnabled(enabled) : key)
                 .toList());
-        return before.enabled() && !enabled ? changed.withoutSessions() : changed;
     }
 }

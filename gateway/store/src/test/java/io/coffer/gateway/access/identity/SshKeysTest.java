@@ -66,14 +66,14 @@ RwIDAQAB
     }
 
     @Test
-    void removingOrDisablingAKeyEndsTheSessions() throws RequestException {
+    void aKeyIsAddedOnceAndCanBeDisabledOrRemoved() throws RequestException {
         SshKey key = SshKeys.parse(LINE, 0);
         User with = SshKeys.add(user, key);
 
         assertThatThrownBy(() -> SshKeys.add(with, key)).hasMessageContaining("already has");
         assertThat(SshKeys.setEnabled(with, key.id(), true)).isEqualTo(with);
         assertThat(SshKeys.setEnabled(with, key.id(), false))
-                .isEqualTo(with.withSshKeys(List.of(key.withEnabled(false))).withoutSessions());
-        assertThat(SshKeys.remove(with, key.id())).isEqualTo(user.withoutSessions());
+                .isEqualTo(with.withSshKeys(List.of(key.withEnabled(false))));
+        assertThat(SshKeys.remove(with, key.id())).isEqualTo(user);
     }
 }

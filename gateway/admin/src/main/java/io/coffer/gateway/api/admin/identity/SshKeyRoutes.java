@@ -59,7 +59,7 @@ record SshKeyRoutes(AdminParts parts, NamedEntities named) {
                                 "DeleteSshKey",
                                 "DELETE" + keys + "/{id}",
                                 FULL.orOwn("iam:DeleteSSHPublicKey"),
-                                "Removes an SSH public key, which ends all sessions of the user.")
+                                "Removes an SSH public key, which ends the sessions that it has begun.")
                         .does(this::remove));
     }
 
