@@ -363,8 +363,23 @@ final class Contents {
             try {
                 commit(handle.file());
             } catch (IOException | RuntimeException e) {
+                if (e instanceof FileException refused
+                        && (refused.reason() == Reason.DENIED || refused.reason() == Reason.QUOTA)) {
+                    dropChangesByNfs(handle.file());
+                }
                 keepChanges(handle.file(), 1);
                 throw e;
+            }
+        }
+    }
+
+    /** An NFS client reports a refusal to its program, so those changes must not take effect later. Changes by SMB are on record, or in a new file. */
+    private void dropChangesByNfs(Inode file) throws IOException {
+        try (Held _ = Held.node(file)) {
+            Draft draft = file.draft;
+            boolean isLastClose = file.writers.get() == 1 && draft != null && !draft.isWaiting();
+            if (isLastClose && file.isStored() && !table.hasChanges(file.id)) {
+                lose(file);
             }
         }
     }

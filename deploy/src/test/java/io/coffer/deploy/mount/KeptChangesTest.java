@@ -188,6 +188,26 @@ final class KeptChangesTest {
         assertThat(spooled(Spool.ENDING)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeniedCloseIsStoredLaterOnlyIfItsClientHidesTheFailure(boolean bySmb) throws IOException {
+        m.put("file", "old");
+        Contents.Handle handle = m.contents.open(m.find("file"), true);
+        m.contents.write(handle.file(), 0, StandardCharsets.UTF_8.encode("NEW"), bySmb);
+        m.s3.putBucketPolicy(put -> put.bucket(m.bucket).policy("""
+                {"Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:PutObject","Resource":"arn:aws:s3:::%s/*"}]}
+                """.formatted(m.bucket)));
+
+        refused(Reason.DENIED, () -> m.contents.flush(handle));
+        m.contents.release(handle);
+        String shown = m.read(m.find("file"));
+        m.s3.deleteBucketPolicy(delete -> delete.bucket(m.bucket));
+        m.contents.retry();
+
+        assertThat(List.of(shown, m.get("file"))).containsOnly(bySmb ? "NEW" : "old");
+        assertThat(waiting()).isZero();
+    }
+
     @Test
     void aWaitingFileReplacesNoNewerObjectAndIsSetAside() throws IOException {
         failCloses();
