@@ -1,6 +1,7 @@
 package io.coffer.it.replication;
 
 import static io.coffer.it.replication.ReplicationSetup.adopt;
+import static io.coffer.it.replication.ReplicationSetup.allowingUnencrypted;
 import static io.coffer.it.replication.ReplicationSetup.awaitState;
 import static io.coffer.it.replication.ReplicationSetup.bytes;
 import static io.coffer.it.replication.ReplicationSetup.client;
@@ -224,7 +225,8 @@ class MovingInIT {
             fill(store);
             line.loseAnswerTo("PUT /photos/folder1/");
 
-            replicate(store, BUCKET, remote(store, other, URI.create("http://127.0.0.1:" + line.port())) + "/photos");
+            String remote = remote(store, other, URI.create("http://127.0.0.1:" + line.port()));
+            replicate(store, BUCKET, allowingUnencrypted(store, remote) + "/photos");
             work(store, 0, 30);
             awaitState(store, BUCKET, "current");
 
@@ -294,7 +296,7 @@ class MovingInIT {
                     store,
                     BUCKET,
                     rule(
-                            remote(store, other) + "/" + BUCKET,
+                            allowingUnencrypted(store, remote(store, other)) + "/" + BUCKET,
                             "<Filter><Tag><Key>t</Key><Value>sent</Value></Tag></Filter>" + markers("Disabled"))));
             awaitState(store, BUCKET, "current");
             delete(

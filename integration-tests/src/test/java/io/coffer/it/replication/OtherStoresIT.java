@@ -1,6 +1,7 @@
 package io.coffer.it.replication;
 
 import static io.coffer.it.replication.ReplicationSetup.PATIENCE;
+import static io.coffer.it.replication.ReplicationSetup.allowingUnencrypted;
 import static io.coffer.it.replication.ReplicationSetup.awaitState;
 import static io.coffer.it.replication.ReplicationSetup.client;
 import static io.coffer.it.replication.ReplicationSetup.command;
@@ -161,11 +162,6 @@ class OtherStoresIT {
         return direct(minio.store(), cloud.start());
     }
 
-    private static String allowingUnencrypted(String remote) {
-        command(store, 0, "remote set " + remote + " --allow-unencrypted");
-        return remote;
-    }
-
     @Test
     void aMinioBehindTheProxy() throws Exception {
         Store root = minio.store();
@@ -216,7 +212,7 @@ class OtherStoresIT {
             assertThat(command(store, 1, "replication start " + versioned(store) + " " + remote + "/" + copy))
                     .contains("does not encrypt", "remote set " + remote + " --allow-unencrypted");
 
-            assertThat(replicates(allowingUnencrypted(remote), root, copy, true))
+            assertThat(replicates(allowingUnencrypted(store, remote), root, copy, true))
                     .contains("copies are unencrypted");
         }
     }
@@ -244,7 +240,7 @@ class OtherStoresIT {
             String flags = keyOf("Garage").getFirst().replace("garage bucket allow ", "");
             String replica = garage.newBucket();
             String tier = garage.newBucket();
-            String remote = allowingUnencrypted(direct(garage.key(replica, flags)));
+            String remote = allowingUnencrypted(store, direct(garage.key(replica, flags)));
             assertThat(replicates(remote, root, replica, false, false, "attachment"))
                     .contains("no tags", "no versioning", "copies are unencrypted");
             assertThat(command(store, 0, "replication start " + lockable(store) + " " + remote + "/" + replica))
@@ -270,7 +266,7 @@ class OtherStoresIT {
             Store root = garage.store();
             String copy = garage.newBucket();
             String source = lockable(store);
-            replicate(store, source, allowingUnencrypted(direct(root)) + "/" + copy);
+            replicate(store, source, allowingUnencrypted(store, direct(root)) + "/" + copy);
             put(store, source, "deleted", "good");
             put(store, source, "overwritten", "good");
             awaitState(store, source, "current");
@@ -303,7 +299,7 @@ class OtherStoresIT {
             Store root = seaweed.store();
             lockable(root, "replica");
             root.s3().createBucket(create -> create.bucket("tier"));
-            String remote = allowingUnencrypted(remote(store, seaweed.limited()));
+            String remote = allowingUnencrypted(store, remote(store, seaweed.limited()));
             assertThat(replicates(remote, root, "replica", true))
                     .doesNotContain("lacks", "The store has", "The bucket there");
             tiers(remote, root, "tier");

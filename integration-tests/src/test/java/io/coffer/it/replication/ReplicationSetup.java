@@ -70,6 +70,12 @@ final class ReplicationSetup {
         return name;
     }
 
+    /** Lets a remote get replicas although it does not encrypt, and returns its name. */
+    static String allowingUnencrypted(Store store, String remote) {
+        command(store, 0, "remote set " + remote + " --allow-unencrypted");
+        return remote;
+    }
+
     /** A new bucket with versioning and Object Lock. */
     static String lockable(Store store) {
         return lockable(store, store.freshName());

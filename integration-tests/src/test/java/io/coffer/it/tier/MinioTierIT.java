@@ -51,7 +51,7 @@ class MinioTierIT {
     private static final String SECRET_TEXT = "a line that only the cluster may see\n".repeat(10_000);
     private static final String CUSTOMER_KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
-    /** With an encryption key, every object is encrypted, which adds 16 bytes to each 64 KiB. */
+    /** Encryption adds 16 bytes to each 64 KiB. */
     private static final long SEALED_BYTES = (6 << 20) + 96 * 16;
 
     @TempDir
