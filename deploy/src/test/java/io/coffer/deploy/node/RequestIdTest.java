@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.trace.Work;
 import java.net.http.HttpResponse;
@@ -55,7 +56,11 @@ class RequestIdTest {
             coffer.addAppender(lines);
 
             String put = id(cluster.request("PUT", "/bucket/key", new byte[300_000]));
-            assertFollowed(lines, put, "PUT /bucket/key (PutObject): 200, 300000 bytes in", "wrote 300000 bytes");
+            assertFollowed(
+                    lines,
+                    put,
+                    "PUT /bucket/key (PutObject): 200, 300000 bytes in",
+                    "wrote " + SealedLayout.sealedLength(300_000) + " bytes");
             HttpResponse<byte[]> read = cluster.request("GET", "/bucket/key", new byte[0]);
             assertThat(read.body()).hasSize(300_000);
             assertFollowed(lines, id(read), "GET /bucket/key (GetObject): 200, 0 bytes in", "read ");

@@ -3,6 +3,7 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.config.TracingConfig;
 import io.coffer.deploy.node.TraceCollector.Received;
@@ -30,6 +31,9 @@ class TraceTest {
                         new SmallCluster(directory, new TracingConfig(collector.endpoint(), 0, "", "", "", ""))) {
             assertThat(cluster.request("PUT", "/bucket", new byte[0]).statusCode())
                     .isEqualTo(200);
+            // The first object of a store also creates the master key, which takes another command.
+            assertThat(cluster.request("PUT", "/bucket/first", new byte[1]).statusCode())
+                    .isEqualTo(200);
             HttpResponse<byte[]> put = cluster.request(
                     "PUT",
                     "/bucket/key",
@@ -53,7 +57,8 @@ class TraceTest {
                 assertThat(only(spans, "metadata Submit", SERVER).parent()).isEqualTo(submit.id());
                 Received write = only(spans, "write chunk", CALL);
                 assertThat(write.parent()).isEqualTo(s3.id());
-                assertThat(write.attributes()).containsEntry("coffer.bytes", "100000");
+                assertThat(write.attributes())
+                        .containsEntry("coffer.bytes", Long.toString(SealedLayout.sealedLength(100_000)));
                 assertThat(only(spans, "write chunk", SERVER).parent()).isEqualTo(write.id());
             });
 

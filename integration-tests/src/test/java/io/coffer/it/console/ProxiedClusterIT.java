@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.ClusterProcesses;
@@ -234,7 +235,7 @@ class ProxiedClusterIT {
         assertThat(console.row(bucket)).containsText("Done");
         assertThat(items(store, "protection/conversions")
                         .map(one -> one.get("rewrittenBytes").asLong()))
-                .containsExactly((long) OBJECT_BYTES);
+                .containsExactly(SealedLayout.sealedLength(OBJECT_BYTES));
         console.assertAccessible();
         objects.checkAll();
         return bucket;
