@@ -178,9 +178,9 @@ class SftpIT {
             }
             assertThat(sftp.read(file, content.length, new byte[1])).isEqualTo(-1);
             put("big.pdf", random(8 << 20));
-            assertThatThrownBy(() -> sftp.read(file, 0, new byte[1]))
-                    .as("a mix of two versions")
-                    .isInstanceOf(IOException.class);
+            byte[] again = new byte[PIECE];
+            assertThat(sftp.read(file, 0, again)).isEqualTo(PIECE);
+            assertThat(again).as("the version with which the download began").isEqualTo(Arrays.copyOf(content, PIECE));
         }
     }
 
