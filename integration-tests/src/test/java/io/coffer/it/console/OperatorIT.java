@@ -12,9 +12,11 @@ import io.coffer.it.KnownObjects;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,10 +35,17 @@ class OperatorIT {
     @TempDir
     private Path temp;
 
+    private final SeparateDrives drives = new SeparateDrives();
+
+    @AfterEach
+    void unmount() throws IOException {
+        drives.close();
+    }
+
     @Test
     void replacesADeadDiskPlansAPolicyBacksUpAndPausesAJob() throws Exception {
-        Path dead = temp.resolve("c");
-        List<Path> disks = List.of(temp.resolve("a"), temp.resolve("b"), dead);
+        List<Path> disks = drives.mount(temp, 3);
+        Path dead = disks.getLast();
         try (StoreProcess first = StoreProcess.start(disks);
                 Store store = new Store(first.s3(), first.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)
                         .repeating();
@@ -45,7 +54,7 @@ class OperatorIT {
             objects.putAroundAStripe(2);
 
             assertThat(first.stop()).isZero();
-            Files.move(dead, temp.resolve("dead"));
+            Files.move(dead, dead.resolveSibling("dead"));
             Files.createDirectory(dead);
             try (StoreProcess _ = StoreProcess.start(
                     disks,

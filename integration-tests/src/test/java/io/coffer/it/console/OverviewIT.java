@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,9 +35,16 @@ final class OverviewIT {
     @AutoClose
     static final Chromium CHROMIUM = new Chromium();
 
+    private final SeparateDrives drives = new SeparateDrives();
+
+    @AfterEach
+    void unmount() throws IOException {
+        drives.close();
+    }
+
     @Test
     void theHistorySurvivesARestartAndAnAlarmLeadsToItsDisk(@TempDir Path temp) throws Exception {
-        List<Path> directories = List.of(temp.resolve("a"), temp.resolve("b"), temp.resolve("c"));
+        List<Path> directories = drives.mount(temp, 3);
         try (StoreProcess store = StoreProcess.start(directories);
                 S3Client s3 = clientOf(store)) {
             s3.createBucket(request -> request.bucket("photos"));
@@ -45,7 +53,7 @@ final class OverviewIT {
                     .untilAsserted(() -> assertThat(alarms(store)).isEmpty());
             store.stop();
         }
-        Files.move(directories.getLast(), temp.resolve("unmounted"));
+        Files.move(directories.getLast(), directories.getLast().resolveSibling("unmounted"));
 
         try (StoreProcess store = StoreProcess.start(directories);
                 Console console = CHROMIUM.open(store.admin())) {
