@@ -16,7 +16,7 @@ public record ExtentRange(ExtentSlice of, long position, int length, long wanted
     }
 
     /** Whether the reader takes more than one buffer of the slice. */
-    boolean isOneOfMany() {
+    public boolean isOneOfMany() {
         return wanted > BufferPool.DEFAULT_DATA_BYTES;
     }
 

@@ -12,6 +12,7 @@ import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
@@ -97,6 +98,24 @@ public final class ExtentReader {
         }
         return new ExtentRuns(
                 reads, first.of(), inVolume(volume, first), order(map, volume, first.of(), steadyTurn(volume, first)));
+    }
+
+    /** Widens a range of an encrypted extent's tags to all the tags that the same reads can bring: under a code, those in the same cells. */
+    public ExtentRange withNeighbouringTags(ExtentRange tags) throws RequestException {
+        ExtentSlice slice = tags.of();
+        long from = SealedLayout.openLength(slice.extentLength());
+        long to = slice.extentLength();
+        Volume volume = places.maps().get().volumes().get(slice.volume());
+        if (volume != null && volume.scheme().readQuorum() > 1) {
+            Striping striping =
+                    new Striping(slice.lengthOnDisks(), volume.scheme().readQuorum());
+            long first = tags.position();
+            long last = first + tags.length() - 1;
+            from = Math.max(
+                    from, first - striping.locate(slice.packStart() + first).cellOffset());
+            to = Math.min(to, last + striping.locate(slice.packStart() + last).left());
+        }
+        return new ExtentRange(slice, from, (int) (to - from), tags.wanted());
     }
 
     public RemoteExtents tiers() {
@@ -221,7 +240,17 @@ public final class ExtentReader {
     }
 
     private long turn(Volume volume, ExtentRange range) {
-        return range.isOneOfMany() ? steadyTurn(volume, range) : turns.getAndIncrement();
+        if (range.isOneOfMany()) {
+            return steadyTurn(volume, range);
+        }
+        // Blocks and their tags come from one copy, because each disk first has to seek the chunk's checksums.
+        boolean hasTagsApart =
+                !range.of().seal().isNone() && range.of().extentLength() > BufferPool.DEFAULT_BUFFER_BYTES;
+        return hasTagsApart ? turnOfRequest(range) : turns.getAndIncrement();
+    }
+
+    private static long turnOfRequest(ExtentRange range) {
+        return range.of().extent().low() + Work.current().request().hashCode();
     }
 
     /** The pieces of a run come from the members whose disks have prefetched them. Copies take turns with the runs, and requests differ in their choice. */
@@ -229,7 +258,7 @@ public final class ExtentReader {
         long run = volume.scheme().readQuorum() == 1
                 ? (range.of().packStart() + range.position()) / ReadHint.MAX_AHEAD
                 : 0;
-        return range.of().extent().low() + Work.current().request().hashCode() + run;
+        return turnOfRequest(range) + run;
     }
 
     /** Has each disk begin to read its first run of a slice, and does not wait for them. */

@@ -13,7 +13,6 @@ import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.store.extent.ExtentRange;
-import io.coffer.gateway.store.payload.DataKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -63,14 +62,14 @@ final class ObjectPieces implements AutoCloseable {
             MoreRuns more,
             ReadLease lease,
             ReadAhead ahead,
-            @Nullable DataKeys keys,
+            @Nullable SealedReads sealed,
             @Nullable DownloadBuffers lending) {
         this.length = length;
         this.runs = runs;
         this.more = more;
         this.lease = lease;
         this.ahead = ahead;
-        this.sealed = keys == null ? null : new SealedReads(keys);
+        this.sealed = sealed;
         this.lending = lending;
     }
 
@@ -219,9 +218,7 @@ final class ObjectPieces implements AutoCloseable {
     private PooledBuffer read(PieceLayout piece) throws RequestException, IOException {
         ExtentSlice slice = piece.stored().of();
         if (piece.tags() != null) {
-            try (PooledBuffer tags = read(piece.tags())) {
-                sealed().keepTags(slice, tags.buffer());
-            }
+            loadTags(ahead.withNeighbouringTags(piece.tags()));
         }
         PooledBuffer buffer = read(piece.stored());
         boolean ready = false;
@@ -238,6 +235,14 @@ final class ObjectPieces implements AutoCloseable {
         }
     }
 
+    private void loadTags(ExtentRange range) throws RequestException, IOException {
+        if (!sealed().recallTags(range)) {
+            try (PooledBuffer tags = read(range)) {
+                sealed().keepTags(range, tags.buffer());
+            }
+        }
+    }
+
     private PooledBuffer read(ExtentRange range) throws RequestException, IOException {
         try {
             return ahead.read(range, this::plan, done > 0);
@@ -247,7 +252,7 @@ final class ObjectPieces implements AutoCloseable {
     }
 
     /** About {@code count} ranges in the order in which they will be read, from the current piece on, as far as the runs are known. */
-    private List<ExtentRange> plan(int count) {
+    private List<ExtentRange> plan(int count) throws RequestException {
         List<ExtentRange> ranges = new ArrayList<>();
         for (int i = nextRun; i < runs.size() && ranges.size() < count; i++) {
             if (runs.get(i) instanceof DataRun.ExtentRun(ExtentSlice slice)) {
@@ -265,6 +270,17 @@ final class ObjectPieces implements AutoCloseable {
                     hasTags |= piece.tags() != null;
                     offset += piece.length();
                 }
+            }
+        }
+        return sealed == null ? ranges : withTagsAsRead(ranges, sealed);
+    }
+
+    private List<ExtentRange> withTagsAsRead(List<ExtentRange> planned, SealedReads reads) throws RequestException {
+        List<ExtentRange> ranges = new ArrayList<>(planned.size());
+        for (ExtentRange range : planned) {
+            ExtentRange read = range.isBehindSlice() ? ahead.withNeighbouringTags(range) : range;
+            if (!read.isBehindSlice() || !reads.isCached(read)) {
+                ranges.add(read);
             }
         }
         return ranges;

@@ -43,6 +43,9 @@ public final class ObjectReader {
     private final ReadAheadBudget share;
     private final Ticker ticker;
 
+    /** Only downloads use it. A check or a copy of an object reads all its stored bytes. */
+    private final TagCache tags = new TagCache();
+
     public ObjectReader(MetadataService metadata, ChunkPlaces places, BufferPool buffers) {
         this(metadata, places, buffers, Ticker.SYSTEM);
     }
@@ -53,6 +56,10 @@ public final class ObjectReader {
         this.ticker = ticker;
         this.extents = new ExtentReader(places, buffers);
         this.buffers = new DownloadBuffers(buffers);
+    }
+
+    MetadataService metadata() {
+        return metadata;
     }
 
     ExtentReader extents() {
@@ -77,7 +84,7 @@ public final class ObjectReader {
             throw new RequestException(RequestError.SLOW_DOWN);
         }
         try {
-            return new StreamedBody(pieces(bucket, key, found, keys, buffers), buffers);
+            return new StreamedBody(pieces(bucket, key, found, sealed(keys, tags), buffers), buffers);
         } catch (IOException e) {
             boolean later = isTemporary(e);
             LOG.error(
@@ -120,7 +127,7 @@ public final class ObjectReader {
 
     /** The bytes that {@code found} covers, to be stored again or looked at; close it. */
     SourceBody source(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys) {
-        return new SourceBody(pieces(bucket, key, found, keys, null), found.length());
+        return new SourceBody(pieces(bucket, key, found, sealed(keys, null), null), found.length());
     }
 
     /** The bytes of exactly these runs, which are not decrypted; close it. A lost restored copy fails the read, and is fetched for the next attempt. */
@@ -170,7 +177,7 @@ public final class ObjectReader {
                         more,
                         lease(bucket, List.of()),
                         new ReadAhead(extents, share),
-                        keys,
+                        sealed(keys, null),
                         null),
                 length);
     }
@@ -180,8 +187,16 @@ public final class ObjectReader {
         return new ReadLease(metadata, ticker, bucket, versions);
     }
 
+    private static @Nullable SealedReads sealed(@Nullable DataKeys keys, @Nullable TagCache cache) {
+        return keys == null ? null : new SealedReads(keys, cache);
+    }
+
     private ObjectPieces pieces(
-            Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys, @Nullable DownloadBuffers lending) {
+            Bucket bucket,
+            String key,
+            ObjectReply found,
+            @Nullable SealedReads sealed,
+            @Nullable DownloadBuffers lending) {
         VersionId version = found.version().version();
         ObjectPieces.MoreRuns more = new ObjectPieces.MoreRuns() {
             @Override
@@ -212,7 +227,7 @@ public final class ObjectReader {
                 more,
                 lease(bucket, List.of(found.version())),
                 new ReadAhead(extents, share),
-                keys,
+                sealed,
                 lending);
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.erasure.Striping;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -10,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ranges of an extent that must be read for one piece of an object. A piece ends on a multiple of a buffer's size
  * inside the extent, where reads are cheapest. An encrypted piece is read in whole blocks. The tags of its slice come
- * with it where they fit into the same buffer, and otherwise in a read of their own before the slice's first piece.
+ * with it where they lie just behind it, and otherwise in a read of their own before the slice's first piece.
  *
  * @param start the piece's position in the extent
  * @param length the piece's length
  * @param stored the range that holds the piece
- * @param tags the range to be read before it, if any
+ * @param tags the tags of the slice, if they are needed before it
  */
 record PieceLayout(
         long start,
@@ -47,7 +48,7 @@ record PieceLayout(
         long from = start - start % BLOCK;
         long to = Math.min(openLength, Math.ceilDiv(start + length, BLOCK) * BLOCK);
         ExtentRange tags = null;
-        if (!hasTags && to == openLength && slice.extentLength() - from <= BufferPool.DEFAULT_BUFFER_BYTES) {
+        if (!hasTags && reachesTags(slice, from, to)) {
             to = slice.extentLength();
         } else if (!hasTags) {
             long first = slice.offset() / BLOCK;
@@ -55,6 +56,17 @@ record PieceLayout(
             tags = new ExtentRange(slice, openLength + first * TAG, count * TAG);
         }
         return new PieceLayout(start, length, new ExtentRange(slice, from, (int) (to - from)), tags);
+    }
+
+    /** Whether it is cheaper to read on to the end of the extent. Tags that begin a row of a code are spread over all its chunks. */
+    private static boolean reachesTags(ExtentSlice slice, long from, long to) {
+        long openLength = SealedLayout.openLength(slice.extentLength());
+        if (slice.extentLength() <= BufferPool.DEFAULT_BUFFER_BYTES) {
+            return to == openLength || openLength <= 2 * BLOCK;
+        }
+        return to == openLength
+                && openLength % Striping.CELL_BYTES != 0
+                && slice.extentLength() - from <= BufferPool.DEFAULT_BUFFER_BYTES;
     }
 
     /** The same for a piece of a compressed slice. Its range names the whole extent, although the reader may want little of it. */

@@ -17,7 +17,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +59,12 @@ final class ReadAhead {
      */
     private record Early(ExtentRange range, CompletableFuture<@Nullable PooledBuffer> bytes, boolean travels) {}
 
+    /** Gives about so many ranges in the order in which they will be read, beginning with the current one. */
+    @FunctionalInterface
+    interface Plan {
+        List<ExtentRange> next(int count) throws RequestException;
+    }
+
     ReadAhead(ExtentReader extents, ReadAheadBudget share) {
         this.extents = extents;
         this.share = share;
@@ -68,11 +73,9 @@ final class ReadAhead {
     /**
      * A buffer with the range.
      *
-     * @param plan gives about so many ranges in the order in which they will be read, beginning with this one
      * @param underWay false for the first piece of a transfer, which is read alone: it may show that the others are at hand
      */
-    PooledBuffer read(ExtentRange range, IntFunction<List<ExtentRange>> plan, boolean underWay)
-            throws ChunkException, RequestException {
+    PooledBuffer read(ExtentRange range, Plan plan, boolean underWay) throws ChunkException, RequestException {
         long begun = share.nanos();
         PooledBuffer buffer = isBrought(range) || isQueued(range) ? null : extents.readNearby(range);
         if (buffer != null) {
@@ -136,13 +139,16 @@ final class ReadAhead {
         extents.announce(slice);
     }
 
-    private PooledBuffer fetch(
-            ExtentRange range, @Nullable Early asked, IntFunction<List<ExtentRange>> plan, boolean underWay)
+    ExtentRange withNeighbouringTags(ExtentRange tags) throws RequestException {
+        return extents.withNeighbouringTags(tags);
+    }
+
+    private PooledBuffer fetch(ExtentRange range, @Nullable Early asked, Plan plan, boolean underWay)
             throws ChunkException, RequestException {
         Early early = asked;
         boolean planned = false;
         try {
-            List<ExtentRange> ranges = withoutRuns(plan.apply(PLANNED));
+            List<ExtentRange> ranges = withoutRuns(plan.next(PLANNED));
             // A reader that is short of buffers asks for less than was planned, and a slow one would only hold them.
             if (ranges.size() > 1 && ranges.getFirst().equals(range) && !(underWay && isStalled())) {
                 lastReadNanos = share.nanos();
@@ -151,6 +157,9 @@ final class ReadAhead {
                 }
                 if (underWay && (early == null || early.travels() || anyTravels())) {
                     fill(ranges.subList(1, ranges.size()));
+                } else if (range.isBehindSlice() && !range.isOneOfMany()) {
+                    // A short range and its tags take the time of one call.
+                    fill(ranges.subList(1, 2));
                 }
             }
             planned = true;

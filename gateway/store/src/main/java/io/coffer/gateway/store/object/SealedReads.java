@@ -5,6 +5,7 @@ import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.extent.ExtentRange;
 import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.RunOpener;
@@ -19,17 +20,22 @@ final class SealedReads {
     private static final int TAG = SealedLayout.TAG_BYTES;
 
     private final DataKeys keys;
+    private final @Nullable TagCache cache;
 
     /** The slice that the next two belong to. */
     private @Nullable ExtentSlice current;
 
     private @Nullable RunOpener opener;
 
-    /** From the slice's first block on; null when they come with the blocks. */
-    private @Nullable ByteBuffer tags;
+    /** Null when they come with the blocks. */
+    private @Nullable Tags tags;
 
-    SealedReads(DataKeys keys) {
+    /** @param bytes the bytes of the range, from position 0 */
+    private record Tags(ExtentRange range, ByteBuffer bytes) {}
+
+    SealedReads(DataKeys keys, @Nullable TagCache cache) {
         this.keys = keys;
+        this.cache = cache;
     }
 
     /** The bytes of a run that is kept in metadata. */
@@ -51,30 +57,53 @@ final class SealedReads {
         return tags != null && slice.equals(current);
     }
 
-    /** Keeps a copy of the tags of a slice. */
-    void keepTags(ExtentSlice slice, ByteBuffer read) throws RequestException, IOException {
-        turnTo(slice);
-        tags = ByteBuffer.allocate(read.remaining()).put(read).flip();
+    boolean isCached(ExtentRange range) {
+        return cache != null && cache.get(range) != null;
     }
 
-    /** Decrypts the stored bytes of a piece in place, and leaves just the piece between the buffer's position and limit. */
+    /** Takes a range with the tags of its slice from the cache, and returns whether it was there. */
+    boolean recallTags(ExtentRange range) throws RequestException, IOException {
+        turnTo(range.of());
+        ByteBuffer cached = cache == null ? null : cache.get(range);
+        tags = cached == null ? null : new Tags(range, cached);
+        return cached != null;
+    }
+
+    /** Keeps a copy of a range with the tags of its slice. */
+    void keepTags(ExtentRange range, ByteBuffer read) throws RequestException, IOException {
+        turnTo(range.of());
+        ByteBuffer copy = ByteBuffer.allocate(read.remaining()).put(read).flip();
+        tags = new Tags(range, copy);
+        if (cache != null) {
+            cache.put(range, copy);
+        }
+    }
+
+    /** Decrypts a piece in place, and leaves just the piece between the buffer's position and limit. */
     void open(PieceLayout piece, ByteBuffer bytes) throws RequestException, IOException {
         ExtentSlice slice = piece.stored().of();
         RunOpener open = turnTo(slice);
+        long openLength = SealedLayout.openLength(slice.extentLength());
         long from = piece.stored().position();
-        int length = (int) Math.min(piece.stored().length(), SealedLayout.openLength(slice.extentLength()) - from);
+        int skipped = (int) (piece.start() - from);
         int firstBlock = (int) (from / BLOCK);
-        int tagBytes = Math.ceilDiv(length, BLOCK) * TAG;
-        ByteBuffer itsTags = tags == null
-                ? bytes.slice(length + firstBlock * TAG, tagBytes)
-                : tags.slice((firstBlock - (int) (slice.offset() / BLOCK)) * TAG, tagBytes);
+        int blocks = Math.ceilDiv(skipped + piece.length(), BLOCK);
+        Tags source = tags == null ? new Tags(piece.stored(), bytes) : tags;
+        long firstTag = openLength + (long) firstBlock * TAG - source.range().position();
+        ByteBuffer itsTags = source.bytes().slice((int) firstTag, blocks * TAG);
+        ByteBuffer sealed = bytes.slice(0, (int) Math.min((long) blocks * BLOCK, openLength - from));
         try {
-            open.open(bytes.limit(length), firstBlock, itsTags, bytes);
+            open.open(
+                    sealed,
+                    firstBlock,
+                    itsTags,
+                    bytes.limit(skipped + piece.length()).position(skipped));
         } catch (GeneralSecurityException e) {
+            if (cache != null) {
+                cache.remove(source.range());
+            }
             throw new IOException("extent " + slice.extent() + " isn't what was sealed", e);
         }
-        int skipped = (int) (piece.start() - from);
-        bytes.limit(skipped + piece.length()).position(skipped);
     }
 
     private RunOpener turnTo(ExtentSlice slice) throws RequestException, IOException {

@@ -21,7 +21,7 @@ public final class RunOpener {
      * @param from the blocks; not moved
      * @param firstBlock which one {@code from} begins with
      * @param tags theirs, from the first one's; not moved
-     * @param into gets as many bytes, at the same places: it may be {@code from} itself; not moved
+     * @param into gets the bytes between its position and its limit, at the same places: it may share memory with {@code from}; not moved
      * @throws GeneralSecurityException if they aren't what was sealed here; some may have been opened by then
      */
     public void open(ByteBuffer from, int firstBlock, ByteBuffer tags, ByteBuffer into)
@@ -40,7 +40,11 @@ public final class RunOpener {
                 from.get(at, sealed, 0, size);
                 tags.get(tag, sealed, size, SealedLayout.TAG_BYTES);
                 cipher.apply(lease, block, sealed, size + SealedLayout.TAG_BYTES, plain);
-                into.put(at, plain, 0, size);
+                int first = Math.max(at, into.position());
+                int last = Math.min(at + size, into.limit());
+                if (first < last) {
+                    into.put(first, plain, first - at, last - first);
+                }
             }
             at += size;
         }

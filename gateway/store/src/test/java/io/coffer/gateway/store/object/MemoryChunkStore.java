@@ -78,6 +78,9 @@ final class MemoryChunkStore implements ChunkStore {
     /** Since the test began. */
     final LongAdder bytesRead = new LongAdder();
 
+    /** The disk of each read that has succeeded. */
+    final Queue<DiskId> disksRead = new ConcurrentLinkedQueue<>();
+
     /** Releases the hung reads. */
     final CountDownLatch thaw = new CountDownLatch(1);
 
@@ -252,6 +255,7 @@ final class MemoryChunkStore implements ChunkStore {
         if (bytes == null) {
             throw new ChunkException(ChunkError.NOT_FOUND, "no such chunk");
         }
+        disksRead.add(chunk.disk());
         bytesRead.add(target.remaining());
         target.put(bytes, (int) offset, target.remaining());
     }

@@ -185,6 +185,19 @@ class ReadAheadTest extends ObjectDataFixture {
                 .isEqualTo(slices.stream().mapToLong(ExtentSlice::extentLength).sum());
     }
 
+    @Test
+    void aShortRangeAndItsTagsAreAskedForAtOnce() throws Exception {
+        encrypted = true;
+        given("replica-1", 4 * PIECE, 8 * PIECE);
+        holdReads();
+        FutureTask<Void> download = inBackground(() -> assertDownloads(content.length - 100_000, new Client()));
+
+        awaitThat(() -> gate.getQueueLength() == 2);
+        gate.release(1000);
+        download.get();
+        assertThat(store.disksRead).hasSize(2);
+    }
+
     @ParameterizedTest
     @CsvSource({"replica-3,false", "replica-3,true", "ec-4+2,false", "ec-4+2,true"})
     void aDownloadMayBeginAnywhere(String scheme, boolean sealed) throws Exception {
