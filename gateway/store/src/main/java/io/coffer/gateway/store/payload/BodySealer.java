@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Encrypts one body, run by run, with its own data key. Used by one thread. */
 public final class BodySealer {
+    /** The buffers of finished runs. They hold only ciphertext. */
+    private static final Spares<byte[]> BUFFERS = new Spares<>();
+
+    private static final byte[] NO_BUFFER = {};
+
     private final DataKey key;
     private final DataSeal.Wrapper wrapper;
     private final byte[] wrapped;
@@ -66,6 +71,10 @@ public final class BodySealer {
                 : new DataSeal(wrapper, wrapped, DataSeal.of(seal).run()).toSeal();
     }
 
+    public boolean hasCustomersKey() {
+        return wrapper.isCustomer();
+    }
+
     /** Begins the body's next run, of {@code length} bytes, at least 1. */
     public Run run(long length) {
         if (runs > 0 && wrapper.equals(DataSeal.Wrapper.DERIVING)) {
@@ -81,7 +90,7 @@ public final class BodySealer {
         private final ByteBuffer tags;
 
         /** The plaintext of a block, which is encrypted in place, and room for its tag. */
-        private final byte[] buffer;
+        private byte[] buffer;
 
         private long left;
         private int filled;
@@ -91,8 +100,9 @@ public final class BodySealer {
             this.seal = seal.toSeal();
             this.cipher = BlockCipher.sealing(key, seal.run(), length);
             this.tags = ByteBuffer.allocate(Math.toIntExact(SealedLayout.tagBytes(length)));
-            int longest = (int) Math.min(length, SealedLayout.BLOCK_BYTES);
-            this.buffer = new byte[longest + SealedLayout.TAG_BYTES];
+            int needed = (int) Math.min(length, SealedLayout.BLOCK_BYTES) + SealedLayout.TAG_BYTES;
+            byte[] spare = BUFFERS.take();
+            this.buffer = spare != null && spare.length >= needed ? spare : new byte[needed];
             this.left = length;
         }
 
@@ -103,7 +113,7 @@ public final class BodySealer {
         /**
          * Takes bytes out of the buffer until a block is full, or the run.
          *
-         * @return the block, sealed, until the next call; null when the buffer ends before it
+         * @return the block, sealed, until the next call of this method or of {@link #tags}; null when the buffer ends before it
          */
         public @Nullable ByteBuffer next(ByteBuffer data) {
             int size = (int) Math.min(left, SealedLayout.BLOCK_BYTES);
@@ -129,6 +139,10 @@ public final class BodySealer {
         public ByteBuffer tags() {
             if (left != 0) {
                 throw new IllegalStateException(left + " bytes are missing");
+            }
+            if (buffer.length > 0) {
+                BUFFERS.giveBack(buffer);
+                buffer = NO_BUFFER;
             }
             return tags.flip();
         }

@@ -4,7 +4,6 @@ import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.seal.Hmacs;
 import java.security.GeneralSecurityException;
 import java.security.InvalidAlgorithmParameterException;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
@@ -19,8 +18,8 @@ final class CipherLease implements AutoCloseable {
     private static final String ALGORITHM = "AES/GCM/NoPadding";
     private static final int TAG_BITS = 8 * SealedLayout.TAG_BYTES;
 
-    /** Only as many are made as run at the same moment. Each has 128 KiB, and those beyond this number are left to the garbage collector. */
-    private static final AtomicReferenceArray<CipherLease> IDLE = new AtomicReferenceArray<>(16);
+    /** Only as many are made as run at the same moment. Each has 128 KiB. */
+    private static final Spares<CipherLease> IDLE = new Spares<>();
 
     private final Mac mac;
     private Cipher cipher;
@@ -33,13 +32,8 @@ final class CipherLease implements AutoCloseable {
     }
 
     static CipherLease take() throws GeneralSecurityException {
-        for (int i = 0; i < IDLE.length(); i++) {
-            CipherLease idle = IDLE.get(i);
-            if (idle != null && IDLE.compareAndSet(i, idle, null)) {
-                return idle;
-            }
-        }
-        return new CipherLease();
+        CipherLease idle = IDLE.take();
+        return idle != null ? idle : new CipherLease();
     }
 
     /** Returns the cipher, ready for one message. */
@@ -80,10 +74,6 @@ final class CipherLease implements AutoCloseable {
 
     @Override
     public void close() {
-        for (int i = 0; i < IDLE.length(); i++) {
-            if (IDLE.get(i) == null && IDLE.compareAndSet(i, null, this)) {
-                return;
-            }
-        }
+        IDLE.giveBack(this);
     }
 }
