@@ -9,10 +9,10 @@ import io.coffer.common.cluster.ProtectionScheme;
  * @param extentLength bytes of the whole extent; equal to {@code length} for a whole copy
  */
 public record ChunkDescriptor(ChunkAddress address, ProtectionScheme scheme, long length, long extentLength) {
-    /** The longest extent that a write makes, in bytes. */
+    /** The most bytes of a body that a write puts into one extent. */
     public static final long MAX_WRITTEN_LENGTH = 64L << 20;
 
-    /** The longest chunk and extent, in bytes. From cluster version 9, the encrypted copy of a written extent adds its tags. */
+    /** The longest chunk and extent, in bytes. From cluster version 9, the tags of an encrypted extent come on top. */
     public static final long MAX_LENGTH = MAX_WRITTEN_LENGTH + (16 << 10);
 
     public ChunkDescriptor {

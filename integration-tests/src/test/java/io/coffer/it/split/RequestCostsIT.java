@@ -72,8 +72,8 @@ class RequestCostsIT {
 
     private void objects() {
         check("PUT of an inline object", new Cost(1, 1, 0, 160), put("inline", 4 * KIB));
-        check("PUT of 64 KiB", new Cost(2, 1, 1, 250), put("small", 64 * KIB));
-        check("PUT of two extents", new Cost(2, 1, 2, 650), put("large", 3 * SplitStore.EXTENT_LIMIT / 2));
+        check("PUT of 64 KiB", new Cost(2, 1, 1, 150), put("small", 64 * KIB));
+        check("PUT of two extents", new Cost(2, 1, 2, 400), put("large", 2 * SplitStore.EXTENT_LIMIT));
         check("GET of an inline object", new Cost(1, 0, 0, 50), get("inline"));
         check("GET of 64 KiB", new Cost(1, 0, 0, 45), get("small"));
         check("GET of two extents", new Cost(1, 0, 0, 140), get("large"));
@@ -96,7 +96,7 @@ class RequestCostsIT {
                 i -> ids.add(
                         s3.createMultipartUpload(create -> create.bucket(BUCKET).key("upload" + i))
                                 .uploadId()));
-        check("UploadPart of 64 KiB", new Cost(2, 1, 1, 270), i -> {
+        check("UploadPart of 64 KiB", new Cost(2, 1, 1, 170), i -> {
             String etag = s3.uploadPart(
                             part -> part.bucket(BUCKET)
                                     .key("upload" + i)

@@ -2,7 +2,6 @@ package io.coffer.gateway.store.object;
 
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -40,26 +39,20 @@ final class ExtentSequence implements AutoCloseable {
     /** @param plainLength 0 unless the extent is compressed */
     private record Opened(PlacedExtent extent, long plainLength) {}
 
-    /** @param extentLimit the longest extent, with the tags of an encrypted one */
+    /** @param limit the most bytes of the body in one extent */
     ExtentSequence(
             ExtentPlacer placer,
             ExtentReader reader,
             String policy,
             GroupId owner,
-            long extentLimit,
+            long limit,
             @Nullable BodySealer sealer) {
         this.placer = placer;
         this.reader = reader;
         this.policy = policy;
         this.owner = owner;
-        this.limit = sealer == null ? extentLimit : sealedRoom(extentLimit);
+        this.limit = limit;
         this.sealer = sealer;
-    }
-
-    /** Bytes of a sealed extent: whole reads where that is possible, because reads that end where buffers do are cheapest. */
-    private static long sealedRoom(long extentLimit) {
-        long fits = SealedLayout.openLength(extentLimit);
-        return fits < BufferPool.DEFAULT_DATA_BYTES ? fits : fits - fits % BufferPool.DEFAULT_DATA_BYTES;
     }
 
     /** The most bytes that one extent takes. */

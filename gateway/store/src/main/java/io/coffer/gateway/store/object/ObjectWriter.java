@@ -3,7 +3,9 @@ package io.coffer.gateway.store.object;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -46,6 +48,7 @@ public final class ObjectWriter {
 
     private final ExtentPlacer placer;
     private final ExtentReader reader;
+    private final MetadataService metadata;
     private final Settings settings;
     private final Compressor compressor;
     private final LongAdder standIns;
@@ -54,7 +57,7 @@ public final class ObjectWriter {
 
     /**
      * @param inlineLimit the longest body that goes into metadata, in bytes
-     * @param extentLimit the longest extent, in bytes
+     * @param extentLimit the most bytes of a body in one extent
      * @param defaultPolicy the protection policy of buckets that name none
      */
     public record Settings(int inlineLimit, long extentLimit, String defaultPolicy) {
@@ -85,6 +88,7 @@ public final class ObjectWriter {
             Compressor compressor) {
         this.placer = new ExtentPlacer(places, degraded, clock, random);
         this.reader = reader.extents();
+        this.metadata = reader.metadata();
         this.settings = settings;
         this.compressor = compressor;
         this.maps = places.maps();
@@ -227,7 +231,7 @@ public final class ObjectWriter {
             throws RequestException, IOException {
         GroupId owner = MetadataService.partitionOf(bucket, key).group();
         ExtentSequence extents =
-                new ExtentSequence(placer, reader, policyOf(bucket), owner, settings.extentLimit(), sealer);
+                new ExtentSequence(placer, reader, policyOf(bucket), owner, bytesPerExtent(sealer), sealer);
         boolean done = false;
         try (extents) {
             List<ExtentSlice> slices = filling.of(extents);
@@ -243,6 +247,18 @@ public final class ObjectWriter {
                 extents.discard();
             }
         }
+    }
+
+    /**
+     * Before cluster version 9 the tags must fit into the limit too, and the extent then ends with a whole buffer, where reads are cheapest. That
+     * also holds under a customer's key, because such extents are replicated as they are, perhaps to a cluster of an earlier release.
+     */
+    private long bytesPerExtent(@Nullable BodySealer sealer) {
+        if (sealer == null || !sealer.hasCustomersKey() && metadata.isKnownToHaveReached(KnownVersions.RELEASE_0_6)) {
+            return settings.extentLimit();
+        }
+        long fits = SealedLayout.openLength(settings.extentLimit());
+        return fits < BufferPool.DEFAULT_DATA_BYTES ? fits : fits - fits % BufferPool.DEFAULT_DATA_BYTES;
     }
 
     /** SDKs retry SlowDown by themselves, whereas a full disk needs an operator. */

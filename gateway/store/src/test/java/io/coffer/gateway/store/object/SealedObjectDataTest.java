@@ -3,6 +3,7 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -10,15 +11,25 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.ObjectBody;
+import io.coffer.gateway.store.payload.WrappingKey;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link ObjectWriter} and {@link ObjectReader} with encrypted bodies. */
 class SealedObjectDataTest extends ObjectDataFixture {
+    @Override
+    int firstVersion() {
+        return KnownVersions.RELEASE_0_5;
+    }
+
     @Test
     void aSealedBodyIsReadBackFromAnyOffsetInPiecesOfItsOwn() throws Exception {
         volume(3, 3);
@@ -42,14 +53,35 @@ class SealedObjectDataTest extends ObjectDataFixture {
     }
 
     @Test
-    void aRangeOfASealedBodyReadsItsBlocksAndTheirTagsOnly() throws Exception {
+    void aRangeOfASealedBodyReadsItsBlocksAndTheTagsOnly() throws Exception {
         volume(1, 1);
         byte[] bytes = bytes(260_000);
         List<ExtentSlice> slices = write(bytes, new ByteArrayOutputStream(), sealer());
         store.bytesRead.reset();
         List<ExtentSlice> range = List.of(slices.getFirst().cut(65_530, 10));
         assertThat(read(range, 0, 10, keys())).isEqualTo(Arrays.copyOfRange(bytes, 65_530, 65_540));
-        assertThat(store.bytesRead.sum()).isEqualTo(2 * SealedLayout.BLOCK_BYTES + 2 * SealedLayout.TAG_BYTES);
+        assertThat(store.bytesRead.sum()).isEqualTo(2 * SealedLayout.BLOCK_BYTES + SealedLayout.tagBytes(bytes.length));
+    }
+
+    @Test
+    void theTagsComeOnTopOfTheExtentLimitOnceAllProcessesAcceptThat() throws Exception {
+        volume(1, 1);
+        byte[] bytes = bytes(EXTENT_LIMIT);
+        WrappingKey ofStore = new WrappingKey(new DataSeal.Wrapper(new UUID(1, 1), 1), new byte[32], "");
+        assertThat(metadata.hasReached(KnownVersions.RELEASE_0_6)).isFalse();
+        assertThat(write(bytes, new ByteArrayOutputStream(), ofStore.sealer(new SecureRandom(), null)))
+                .hasSize(2)
+                .allMatch(slice -> slice.extentLength() <= EXTENT_LIMIT);
+
+        group.upgradedTo(KnownVersions.RELEASE_0_6);
+        assertThat(metadata.hasReached(KnownVersions.RELEASE_0_6)).isTrue();
+        List<ExtentSlice> slices = write(bytes, new ByteArrayOutputStream(), ofStore.sealer(new SecureRandom(), null));
+        assertThat(slices).hasSize(1);
+        assertThat(read(slices, 0, bytes.length, new DataKeys(_ -> ofStore))).isEqualTo(bytes);
+        assertThat(write(bytes, new ByteArrayOutputStream(), sealer()))
+                .as("under a customer's key, whose extents an earlier release may get")
+                .hasSize(2)
+                .allMatch(slice -> slice.extentLength() <= EXTENT_LIMIT);
     }
 
     @Test
