@@ -25,7 +25,7 @@ import java.util.Optional;
  *
  * <p>Thread-safe. Interrupting a thread inside a call neither ends the call nor closes the file.
  */
-public interface FileSystem {
+public interface FileSystem extends SmallFiles {
 
     /** Appended to a path by {@link #replace}; a file with this ending is left by a crash and means nothing. */
     String TEMPORARY_SUFFIX = ".tmp";
@@ -37,7 +37,7 @@ public interface FileSystem {
         return Optional.empty();
     }
 
-    /** The whole file, which must not be longer than {@code maxBytes}. */
+    @Override
     default byte[] readSmall(String path, int maxBytes) throws IOException {
         try (StorageFile file = open(path, OpenMode.READ)) {
             long size = file.size();
@@ -52,10 +52,7 @@ public interface FileSystem {
         }
     }
 
-    /**
-     * Puts {@code content} in the place of whatever the path held: after a crash it holds the old bytes or the new ones,
-     * and the new ones once this returned. One writer per path at a time.
-     */
+    @Override
     default void replace(String path, byte[] content) throws IOException {
         String temporary = path + TEMPORARY_SUFFIX;
         try (StorageFile file = open(temporary, OpenMode.CREATE)) {
@@ -67,17 +64,8 @@ public interface FileSystem {
         syncDirectory(StoragePaths.parent(path));
     }
 
-    /** @throws IOException if that can't be found out: only a false says that there is nothing */
-    boolean exists(String path) throws IOException;
-
     /** The names (not paths) in a directory, sorted. */
     List<String> list(String directory) throws IOException;
-
-    /** Creates the directory and its parents where missing; they are durable when this returns. */
-    void createDirectories(String path) throws IOException;
-
-    /** Deletes a file or an empty directory, which must exist. */
-    void delete(String path) throws IOException;
 
     /** Deletes a file or a directory with everything in it; does nothing when there is none. Not atomic. */
     void deleteRecursively(String path) throws IOException;

@@ -1,7 +1,7 @@
 package io.coffer.deploy.config;
 
-import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.SmallFiles;
 import io.coffer.common.text.SavedText;
 import io.coffer.common.text.SecretText;
 import java.io.File;
@@ -73,14 +73,14 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
      * @param keys the directory of keys
      * @throws StartException if only one of the variables is set, one is unusable, or the file is damaged
      */
-    public static RootCredentials find(Map<String, String> environment, FileSystem keys, SecureRandom random)
+    public static RootCredentials find(Map<String, String> environment, SmallFiles keys, SecureRandom random)
             throws StartException {
         return find(environment, keys, Optional.empty(), random);
     }
 
     /** The same for a store whose metadata may have a pair, which then stays instead of a new one. */
     public static RootCredentials find(
-            Map<String, String> environment, FileSystem keys, Optional<RootCredentials> current, SecureRandom random)
+            Map<String, String> environment, SmallFiles keys, Optional<RootCredentials> current, SecureRandom random)
             throws StartException {
         Optional<RootCredentials> own = own(environment);
         if (own.isPresent()) {
@@ -122,7 +122,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     }
 
     /** Whether the environment or a directory of keys has a pair. */
-    public static boolean areKnown(Map<String, String> environment, FileSystem keys)
+    public static boolean areKnown(Map<String, String> environment, SmallFiles keys)
             throws IOException, StartException {
         return given(environment).isPresent() || keys.exists(FILE);
     }
@@ -162,11 +162,11 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     }
 
     /** The key of the host in a metaserver's directory of keys; empty if it is missing or damaged. */
-    public static Optional<RootCredentials> ofHost(FileSystem keys) throws IOException {
+    public static Optional<RootCredentials> ofHost(SmallFiles keys) throws IOException {
         return keys.exists(HOST_FILE) ? parse(keys.readSmall(HOST_FILE, MAX_FILE_BYTES)) : Optional.empty();
     }
 
-    private static Optional<RootCredentials> read(FileSystem keys) throws IOException, StartException {
+    private static Optional<RootCredentials> read(SmallFiles keys) throws IOException, StartException {
         if (!keys.exists(FILE)) {
             return Optional.empty();
         }
@@ -188,7 +188,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
                 : Optional.empty();
     }
 
-    private static RootCredentials make(FileSystem keys, SecureRandom random) throws IOException {
+    private static RootCredentials make(SmallFiles keys, SecureRandom random) throws IOException {
         RootCredentials made = generate(random);
         made.save(keys);
         return made;
@@ -200,11 +200,11 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     }
 
     /** Keeps the pair in a directory of keys. */
-    public void save(FileSystem keys) throws IOException {
+    public void save(SmallFiles keys) throws IOException {
         save(keys, FILE);
     }
 
-    public void save(FileSystem keys, String file) throws IOException {
+    public void save(SmallFiles keys, String file) throws IOException {
         String content = "access-key: " + accessKey + "\nsecret-key: " + SecretText.strip(secretKey) + "\n";
         keys.replace(file, content.getBytes(StandardCharsets.UTF_8));
     }
@@ -214,7 +214,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
      *
      * @return whether there was one
      */
-    public boolean replaceKept(FileSystem keys) throws IOException {
+    public boolean replaceKept(SmallFiles keys) throws IOException {
         boolean other = keys.exists(FILE)
                 && parse(keys.readSmall(FILE, MAX_FILE_BYTES))
                         .filter(kept ->
@@ -230,7 +230,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     }
 
     /** Deletes this pair, which a start has made that failed; leaves any other one. */
-    public void forget(FileSystem keys) {
+    public void forget(SmallFiles keys) {
         try {
             if (read(keys).filter(kept -> kept.accessKey.equals(accessKey)).isPresent()) {
                 keys.delete(FILE);

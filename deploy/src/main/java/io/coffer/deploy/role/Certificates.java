@@ -1,7 +1,7 @@
 package io.coffer.deploy.role;
 
-import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.SmallFiles;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.config.TlsConfig;
 import io.coffer.gateway.core.outbound.Trust;
@@ -24,7 +24,7 @@ final class Certificates implements TlsSource {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
 
     private final TlsConfig tls;
-    private final FileSystem keys;
+    private final SmallFiles keys;
     private final List<String> ownNames;
     private final List<String> hostNames;
 
@@ -33,7 +33,7 @@ final class Certificates implements TlsSource {
      * @param ownHosts the hosts on which the process listens
      * @param hostNames the store's host names, which a self-made certificate also covers
      */
-    Certificates(TlsConfig tls, FileSystem keys, List<String> ownHosts, List<String> hostNames) {
+    Certificates(TlsConfig tls, SmallFiles keys, List<String> ownHosts, List<String> hostNames) {
         this.tls = tls;
         this.keys = keys;
         this.ownNames = Stream.concat(Stream.of("localhost", "127.0.0.1"), ownHosts.stream())

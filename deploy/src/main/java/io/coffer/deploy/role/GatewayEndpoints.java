@@ -1,7 +1,7 @@
 package io.coffer.deploy.role;
 
 import io.coffer.common.config.HostPort;
-import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.SmallFiles;
 import io.coffer.common.net.EventLoops;
 import io.coffer.deploy.config.AdminConfig;
 import io.coffer.deploy.config.S3Config;
@@ -48,7 +48,7 @@ public final class GatewayEndpoints {
      * @param keys the directory for a self-signed certificate
      * @param sftp the address at which SFTP is already served
      */
-    record Parts(Gateway gateway, FileSystem keys, RoleContext context, Optional<HostPort> sftp) {}
+    record Parts(Gateway gateway, SmallFiles keys, RoleContext context, Optional<HostPort> sftp) {}
 
     GatewayEndpoints(S3Config config, AdminConfig adminConfig, TlsConfig tls, SwiftSettings swiftConfig, Parts parts)
             throws IOException, StartException {

@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.CloseStack;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.SmallFiles;
 import io.coffer.common.relay.Relay;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.seal.ClusterKey;
@@ -158,7 +159,7 @@ public final class GatewayRole {
      * @param keys the directory for a self-signed certificate
      * @param homeWriters wraps each resource that writes to the home directory when it closes, so that the process can limit the wait for that disk
      */
-    public GatewayEndpoints listen(FileSystem keys, UnaryOperator<AutoCloseable> homeWriters)
+    public GatewayEndpoints listen(SmallFiles keys, UnaryOperator<AutoCloseable> homeWriters)
             throws IOException, StartException {
         CloseStack resources = context.resources();
         context.metrics().observe(buffers);

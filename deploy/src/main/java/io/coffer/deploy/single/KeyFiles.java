@@ -2,9 +2,8 @@ package io.coffer.deploy.single;
 
 import io.coffer.common.io.Buffers;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.io.StorageFile;
+import io.coffer.common.io.SmallFiles;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.deploy.config.RootCredentials;
@@ -19,9 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The files in a {@code keys/} directory besides the cluster key, by their plain names and contents, whether they are stored sealed or not. A plain
- * file takes precedence over a sealed one, because an operator may have put it there. Files can only be read and replaced whole. Thread-safe.
+ * file takes precedence over a sealed one, because an operator may have put it there. Thread-safe.
  */
-final class KeyFiles implements FileSystem {
+final class KeyFiles implements SmallFiles {
     private static final Logger LOG = LoggerFactory.getLogger(KeyFiles.class);
 
     /** The last content of {@code cluster.key} that was overwritten. It may open secrets that an earlier release sealed with it. */
@@ -48,11 +47,11 @@ final class KeyFiles implements FileSystem {
     static boolean isOfClusterKey(String name) {
         return name.equals(ClusterKey.FILE)
                 || KeyShare.generationOf(name) > 0
-                || name.startsWith(ClusterKey.FILE) && name.endsWith(TEMPORARY_SUFFIX);
+                || name.startsWith(ClusterKey.FILE) && name.endsWith(FileSystem.TEMPORARY_SUFFIX);
     }
 
     /** Empty if the file is missing or unreadable. */
-    static Optional<byte[]> read(FileSystem keys, String name) {
+    static Optional<byte[]> read(SmallFiles keys, String name) {
         try {
             return Optional.of(keys.readSmall(name, MAX_BYTES));
         } catch (IOException e) {
@@ -72,11 +71,11 @@ final class KeyFiles implements FileSystem {
      */
     synchronized void conform(Optional<String> rootFile) throws IOException {
         for (String name : stored.list("")) {
-            if (name.endsWith(TEMPORARY_SUFFIX) && seals.test(name)) {
+            if (name.endsWith(FileSystem.TEMPORARY_SUFFIX) && seals.test(name)) {
                 stored.destroy(name);
             }
         }
-        for (String name : list("")) {
+        for (String name : list()) {
             boolean isWrong =
                     seals.test(name) ? isPlain(name) && linkTarget(name).isEmpty() : stored.exists(name + SEALED);
             Optional<byte[]> content = isWrong ? read(this, name) : Optional.empty();
@@ -113,10 +112,10 @@ final class KeyFiles implements FileSystem {
         return name.isEmpty() ? stored.exists(name) : stored.exists(name + SEALED) || stored.exists(name);
     }
 
-    @Override
-    public synchronized List<String> list(String directory) throws IOException {
-        return stored.list(directory).stream()
-                .filter(name -> !name.endsWith(TEMPORARY_SUFFIX)
+    /** The plain names, sorted. */
+    synchronized List<String> list() throws IOException {
+        return stored.list("").stream()
+                .filter(name -> !name.endsWith(FileSystem.TEMPORARY_SUFFIX)
                         && !name.equals(StoreDirectory.LOST_AND_FOUND)
                         && !isOfClusterKey(name))
                 .map(name -> name.endsWith(SEALED) ? name.substring(0, name.length() - SEALED.length()) : name)
@@ -158,52 +157,7 @@ final class KeyFiles implements FileSystem {
     }
 
     @Override
-    public void destroy(String name) throws IOException {
-        delete(name);
-    }
-
-    @Override
-    public void deleteRecursively(String name) throws IOException {
-        delete(name);
-    }
-
-    @Override
     public void createDirectories(String path) throws IOException {
         stored.createDirectories(path);
-    }
-
-    @Override
-    public void syncDirectory(String path) throws IOException {
-        stored.syncDirectory(path);
-    }
-
-    @Override
-    public Space space() throws IOException {
-        return stored.space();
-    }
-
-    @Override
-    public Optional<String> realPath(String path) {
-        return Optional.empty();
-    }
-
-    @Override
-    public StorageFile open(String path, OpenMode mode) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void rename(String from, String to) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Lock lock(String path) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public FileSystem subdirectory(String path) {
-        throw new UnsupportedOperationException();
     }
 }

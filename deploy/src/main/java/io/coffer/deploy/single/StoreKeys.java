@@ -2,6 +2,7 @@ package io.coffer.deploy.single;
 
 import io.coffer.common.io.Buffers;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.SmallFiles;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
@@ -231,7 +232,7 @@ final class StoreKeys {
     }
 
     /** The keys beside the metadata that are in use. */
-    FileSystem files() {
+    SmallFiles files() {
         return files;
     }
 
@@ -372,7 +373,7 @@ final class StoreKeys {
     }
 
     /** Returns whether the file had to be written. */
-    private static boolean put(FileSystem keys, String name, byte[] content) throws IOException {
+    private static boolean put(SmallFiles keys, String name, byte[] content) throws IOException {
         Optional<byte[]> before = KeyFiles.read(keys, name);
         if (before.isPresent() && Arrays.equals(before.get(), content)) {
             return false;
@@ -383,7 +384,7 @@ final class StoreKeys {
 
     /** The names of the files that are copied and backed up. */
     private static List<String> names(KeyFiles keys) throws IOException {
-        return keys.list("").stream()
+        return keys.list().stream()
                 .filter(name -> !name.equals(KeyFiles.REPLACED_KEY))
                 .toList();
     }
@@ -398,7 +399,7 @@ final class StoreKeys {
         }
     }
 
-    private static Map<String, byte[]> read(FileSystem keys, List<String> names) {
+    private static Map<String, byte[]> read(SmallFiles keys, List<String> names) {
         Map<String, byte[]> found = new TreeMap<>();
         names.forEach(name -> KeyFiles.read(keys, name).ifPresent(content -> found.put(name, content)));
         return found;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.core.tls;
 
-import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.GivenFile;
+import io.coffer.common.io.SmallFiles;
 import io.coffer.common.text.SavedText;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
@@ -85,7 +85,7 @@ public final class TlsIdentity implements TlsSource {
      * @param directory readable by the owner alone, as it holds the key
      * @param hosts names and addresses that a made certificate is for
      */
-    public static synchronized TlsIdentity loadOrMake(FileSystem directory, List<String> hosts, Instant now)
+    public static synchronized TlsIdentity loadOrMake(SmallFiles directory, List<String> hosts, Instant now)
             throws IOException {
         if (directory.exists(CERTIFICATE_FILE) && directory.exists(KEY_FILE)) {
             TlsIdentity known = load(directory, CERTIFICATE_FILE, KEY_FILE);
@@ -118,7 +118,7 @@ public final class TlsIdentity implements TlsSource {
     }
 
     /** The identity in two files of a directory. */
-    public static TlsIdentity load(FileSystem directory, String certificateFile, String keyFile) throws IOException {
+    public static TlsIdentity load(SmallFiles directory, String certificateFile, String keyFile) throws IOException {
         return new TlsIdentity(
                 SavedText.toUtf8(directory.readSmall(certificateFile, MAX_PEM_BYTES)),
                 SavedText.toUtf8(directory.readSmall(keyFile, MAX_PEM_BYTES)));
