@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.checksum.KernelProbe;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.suite.Suite;
+import java.io.File;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -35,8 +37,19 @@ class LauncherOptionsTest {
                 .anyMatch(line -> line.contains("CounterMode::crypt "));
     }
 
-    private static String run(Class<?> program, String flag) throws Exception {
-        Process process = new ProcessBuilder(
+    @Test
+    void theReportOfACrashStaysInMemory() throws Exception {
+        Process process = start(Crashing.class, "-XX:+CrashOnOutOfMemoryError");
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isNotZero();
+        assertThat(new File("/dev/shm/coffer-crash-" + process.pid() + ".log").delete())
+                .as(output)
+                .isTrue();
+    }
+
+    private static Process start(Class<?> program, String flag) throws IOException {
+        return new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "@src/main/launcher/jvm.options",
                         "@src/main/launcher/server.options",
@@ -46,10 +59,22 @@ class LauncherOptionsTest {
                         program.getName())
                 .redirectErrorStream(true)
                 .start();
+    }
+
+    private static String run(Class<?> program, String flag) throws Exception {
+        Process process = start(program, flag);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(output).isZero();
         return output;
+    }
+
+    static final class Crashing {
+        private Crashing() {}
+
+        public static void main(String[] args) {
+            System.out.println(new long[Integer.MAX_VALUE].length);
+        }
     }
 
     static final class Sealing {
