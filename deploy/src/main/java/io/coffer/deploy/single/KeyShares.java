@@ -1,9 +1,11 @@
 package io.coffer.deploy.single;
 
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.common.seal.ClusterKey;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -132,6 +134,14 @@ final class KeyShares {
                 } catch (PlaceException e) {
                     failed.put(e.place.path(), String.valueOf(e.getMessage()));
                     if (!working.remove(e.place)) {
+                        // After any other error, a share that can be read may be only in the cache.
+                        Optional<Arrangement> former =
+                                e.getCause() instanceof NoSpaceException && isApart(e.place, directories)
+                                        ? standing(working, e.place, rule)
+                                        : Optional.empty();
+                        if (former.isPresent()) {
+                            return former.get();
+                        }
                         other = Optional.empty();
                     }
                 }
@@ -146,6 +156,50 @@ final class KeyShares {
             failures.clear();
             failures.putAll(failed);
         }
+    }
+
+    /**
+     * The shares that the places have already, if the system place has no room for a new one and the drives would otherwise get the whole key. They are
+     * as safe as new ones, except that they also match those of drives that have left.
+     */
+    private Optional<Arrangement> standing(List<Place> directories, Place system, Rule rule) {
+        int drives = byDrive(directories).size();
+        if (rule.whyWhole(drives, true).isPresent()
+                || rule.whyWhole(drives, false).isEmpty()) {
+            return Optional.empty();
+        }
+        List<Map<String, byte[]>> found = new ArrayList<>();
+        try {
+            found.add(read(system));
+            for (Place place : directories) {
+                found.add(read(place));
+            }
+        } catch (PlaceException e) {
+            return Optional.empty();
+        }
+        return found.getFirst().keySet().stream()
+                .filter(name -> found.stream().noneMatch(files -> files.containsKey(ClusterKey.FILE)))
+                .filter(name -> openKey(
+                        found.stream()
+                                .map(files -> files.getOrDefault(name, new byte[0]))
+                                .toList(),
+                        drives + 1))
+                .map(name -> new Arrangement(KeyShare.generationOf(name), "", pathsOf(directories)))
+                .findFirst();
+    }
+
+    /** Whether the contents are the intact shares of so many places, and belong together. */
+    private boolean openKey(List<byte[]> contents, int places) {
+        List<KeyShare> decoded = contents.stream()
+                .flatMap(content -> KeyShare.decode(content).stream())
+                .toList();
+        return decoded.size() == contents.size()
+                && contents.stream().map(ByteBuffer::wrap).distinct().count() == places
+                && decoded.stream()
+                        .skip(1)
+                        .allMatch(share -> share.openWith(decoded.getFirst())
+                                .filter(opened -> Arrays.equals(opened.bytes(), key.bytes()))
+                                .isPresent());
     }
 
     static boolean isApart(Place place, List<Place> others) {
@@ -215,17 +269,22 @@ final class KeyShares {
         return places.stream().map(Place::path).toList();
     }
 
-    /** Reads the files of the key, including those that a crash has left. An unreadable one is empty. */
     private Map<String, byte[]> inspect(Place place) throws PlaceException {
+        if (failures.containsKey(place.path())) {
+            on(place, () -> {
+                place.prepare();
+                place.keys().replace(PROBE, new byte[1]);
+                place.keys().delete(PROBE);
+            });
+        }
+        return read(place);
+    }
+
+    /** Reads the files of the key, including those that a crash has left. An unreadable one is empty. */
+    private static Map<String, byte[]> read(Place place) throws PlaceException {
         Map<String, byte[]> files = new ConcurrentHashMap<>();
-        boolean failedBefore = failures.containsKey(place.path());
         on(place, () -> {
             FileSystem keys = place.keys();
-            if (failedBefore) {
-                place.prepare();
-                keys.replace(PROBE, new byte[1]);
-                keys.delete(PROBE);
-            }
             for (String name : keys.exists("") ? keys.list("") : List.<String>of()) {
                 if (KeyFiles.isOfClusterKey(name)) {
                     files.put(name, KeyFiles.read(keys, name).orElse(new byte[0]));

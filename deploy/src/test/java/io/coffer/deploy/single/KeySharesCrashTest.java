@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.PendingCalls;
+import io.coffer.common.io.fault.Attempt.Operation;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
@@ -13,9 +14,11 @@ import io.coffer.deploy.single.KeyShares.Arrangement;
 import io.coffer.deploy.single.KeyShares.Place;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -205,6 +208,46 @@ final class KeySharesCrashTest {
         each("ab").forEach(name -> files.get(name).inject(_ -> true, new Fault.ReadOnly()));
         assertThatThrownBy(() -> arrange(start(key), "abS")).hasMessageContaining("no directory can keep");
         assertThat(isComplete("abS")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"abS, abS, true", "aAbcS, aAbS, true", "abS, abcS, false"})
+    void aFullSystemPlaceExposesNoDriveWhileItsFormerShareIsEnough(String before, String after, boolean stays)
+            throws Exception {
+        long generation = arrange(start(key), before).generation();
+        files.get("S").inject(Operation.WRITE, new Fault.NoSpace());
+        KeyShares shares = start(key);
+        for (int round = 0; round < 2; round++) {
+            assertThat(arrange(shares, after).generation()).isEqualTo(stays ? generation : 0);
+            assertThat(isComplete(stays ? after : after.replace("S", ""))).isTrue();
+            assertThat(exposed.isEmpty()).isEqualTo(stays);
+            assertThat(shares.failures()).containsOnlyKeys("S");
+        }
+
+        files.get("S").clear();
+        arrange(shares, after);
+        requireSettled(after);
+    }
+
+    @Test
+    void noDriveEverGetsTwoSharesThatMatch() throws Exception {
+        Map<String, List<KeyShare>> given = new TreeMap<>();
+        KeyShares shares = start(key);
+        for (String names : List.of("abcS", "aAbcS", "AbcS", "restart", "bcS", "abcS", "restart", "aAbcd")) {
+            if (names.equals("restart")) {
+                shares = start(key);
+                continue;
+            }
+            String file = KeyShare.fileOf(arrange(shares, names).generation());
+            for (String name : each(names)) {
+                given.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
+                        .add(KeyShare.decode(disks.get(name).readSmall(file, KeyFiles.MAX_BYTES))
+                                .orElseThrow());
+            }
+        }
+        given.values()
+                .forEach(all -> all.forEach(one ->
+                        assertThat(all).noneMatch(other -> one.openWith(other).isPresent())));
     }
 
     @Test
