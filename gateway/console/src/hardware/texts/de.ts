@@ -18,6 +18,7 @@ export const de: typeof en = {
       SHARES: "Zusammen mit einem anderen ausgefallenen oder entfernten Laufwerk ergibt sie den eingebauten Schlüssel.",
       NO_RECORD: "Der Speicher hat keine Aufzeichnung über sie.",
       EARLIER_USE: "Sie ist nur sicher, wenn sie vor dem erneuten Hinzufügen gelöscht wurde.",
+      RESTORED: "Seit einer Wiederherstellung ist unbekannt, ob sie den eingebauten Schlüssel erhalten hat.",
       UNCHECKED: "Auf ihrem Laufwerk können die Schlüssel eines Knotens gelegen haben.",
       NO_ANSWER: "Eine Metadatengruppe antwortet nicht.",
     },

@@ -17,6 +17,7 @@ export const en = {
       SHARES: "Together with another failed or removed drive, it opens the built-in key.",
       NO_RECORD: "The store has no record of it.",
       EARLIER_USE: "It is safe only if it was erased before it was added again.",
+      RESTORED: "A restore has forgotten whether it was given the built-in key.",
       UNCHECKED: "It may have shared its drive with the keys of a node.",
       NO_ANSWER: "A metadata group does not answer.",
     },

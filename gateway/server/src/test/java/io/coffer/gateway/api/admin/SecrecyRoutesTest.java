@@ -15,6 +15,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.rewrite.PlaintextCommand;
@@ -255,7 +256,7 @@ final class SecrecyRoutesTest extends AdminFixture {
 
         DiskId unidentified = add("/b", "");
         fail(unidentified);
-        assertThat(verdict(unidentified)).isEqualTo("UNKNOWN [UNCHECKED] DESTROY");
+        assertThat(verdict(unidentified)).isEqualTo("UNKNOWN [EARLIER_USE, UNCHECKED] DESTROY");
         silent.add(GATEWAY.id());
         fail(add("/c", "UNSEEN"));
         assertThat(verdict("UNSEEN")).isEqualTo("UNKNOWN [UNCHECKED] DESTROY");
@@ -298,6 +299,50 @@ final class SecrecyRoutesTest extends AdminFixture {
         assertThat(returnable("B").get("explanation").toString()).contains("the names of buckets, objects and users");
         fail(third);
         assertThat(verdict("B")).isEqualTo("NO [SHARES] DESTROY");
+    }
+
+    @Test
+    void aDriveWithoutASerialNumberGetsNoYesOnceAnExposedOneHasLeft() throws Exception {
+        nodes.clear();
+        nodes.add(SINGLE);
+        upgradeCompletely();
+        DiskId exposed = add("/a/disk", "");
+        DiskId clean = add("/b/disk", "");
+        KeyCustody.Holding whole = new KeyCustody.Holding(1, true, false);
+        custody(1, "", Map.of(exposed, whole, clean, new KeyCustody.Holding(1, false, false)));
+        fail(clean);
+        assertThat(verdict(clean)).isEqualTo("YES [] NONE");
+
+        remove(exposed);
+        DiskId formatted = add("/c/disk", "");
+        custody(2, "", Map.of(exposed, whole, formatted, new KeyCustody.Holding(2, false, false)));
+        fail(formatted);
+        assertThat(verdict(formatted)).isEqualTo("UNKNOWN [EARLIER_USE] DESTROY");
+    }
+
+    @Test
+    void aSingleNodesDriveFromBeforeARestoreGetsNoYes() throws Exception {
+        nodes.clear();
+        nodes.add(SINGLE);
+        upgradeCompletely();
+        DiskId before = add("/a/disk", "A");
+        group.given()
+                .document(
+                        ValueNames.HELD_ORPHANS,
+                        HeldOrphans.NONE.restoredAt(now + 1).encode());
+        DiskId after = add("/b/disk", "B");
+        custody(
+                2,
+                "",
+                Map.of(
+                        before,
+                        new KeyCustody.Holding(1, false, false),
+                        after,
+                        new KeyCustody.Holding(2, false, false)));
+        fail(before);
+        fail(after);
+        assertThat(verdict("A")).isEqualTo("UNKNOWN [RESTORED] DESTROY");
+        assertThat(verdict("B")).isEqualTo("YES [] NONE");
     }
 
     @Test

@@ -54,7 +54,8 @@ final class ReturnRoute {
 
     private static Returnable describe(DriveVerdict verdict) {
         Stream<String> reasons = verdict.objections().isEmpty()
-                ? Stream.of("As a disk of this store, it has held only encrypted content, and no key that opens it.")
+                ? Stream.of(
+                        "Since it became this disk, it has held only encrypted content, and nothing that opens it alone.")
                 : verdict.objections().stream().map(DriveVerdict.Objection::text);
         return new Returnable(
                 verdict.answer(),

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param uses the records of all nodes that there have been
  * @param plaintext null while a bucket group does not answer
+ * @param restoredMillis the time of the last restore, which has forgotten the records since its backup; 0 if there was none
  */
 record DriveJudgement(
-        ClusterMap map, List<DriveUse> uses, @Nullable Plaintext plaintext, KeyCustody custody) {
+        ClusterMap map, List<DriveUse> uses, @Nullable Plaintext plaintext, KeyCustody custody, long restoredMillis) {
     /** @throws AmbiguousDriveException if the name is a path of several disks */
     DriveVerdict of(String name) throws AmbiguousDriveException {
         return find(name).map(this::of).orElse(DriveVerdict.NO_RECORD);
@@ -60,6 +61,12 @@ record DriveJudgement(
             boolean isSame =
                     use.equals(asked) || (!use.disk().isEmpty() && use.disk().equals(asked.disk()));
             if (!isSame && Collections.disjoint(use.serials(), asked.serials())) {
+                // A drive without a serial number may be any of those that have left, under a new file system.
+                if (asked.serials().isEmpty()
+                        && !isInUse(use)
+                        && !objections(use).isEmpty()) {
+                    objections.add(DriveVerdict.Objection.EARLIER_USE);
+                }
                 continue;
             }
             Set<DriveVerdict.Objection> own = objections(use);
@@ -105,8 +112,11 @@ record DriveJudgement(
             if (custody.of(disk).hadWholeKey()) {
                 return Optional.of(DriveVerdict.Objection.CLUSTER_KEY);
             }
-            return custody.partnersOf(disk).stream().anyMatch(this::hasLeft)
-                    ? Optional.of(DriveVerdict.Objection.SHARES)
+            if (custody.partnersOf(disk).stream().anyMatch(this::hasLeft)) {
+                return Optional.of(DriveVerdict.Objection.SHARES);
+            }
+            return use.createdMillis() < restoredMillis
+                    ? Optional.of(DriveVerdict.Objection.RESTORED)
                     : Optional.empty();
         }
         return switch (use.keys()) {

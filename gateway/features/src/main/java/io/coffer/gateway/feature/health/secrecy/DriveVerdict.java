@@ -36,7 +36,11 @@ public record DriveVerdict(
                 "No record has this name. It may be mistyped, or the drive may have left before the upgrade to release 0.6.0 was finished."),
         EARLIER_USE(
                 Answer.UNKNOWN,
-                "As an earlier disk, it may have held plaintext or keys. It is safe only if it was erased before it was added again."),
+                "It has the serial number of a former disk that may have held plaintext or keys, or none that tells it from such a disk."
+                        + " It is safe only if it was new, or was erased before it was added again."),
+        RESTORED(
+                Answer.UNKNOWN,
+                "It was in use before a restore, which has forgotten whether it was given the built-in key after the backup."),
         UNCHECKED(Answer.UNKNOWN, "The store could not find out whether it shared its drive with the keys of a node."),
         NO_ANSWER(
                 Answer.UNKNOWN,

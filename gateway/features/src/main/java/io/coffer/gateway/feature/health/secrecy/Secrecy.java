@@ -10,9 +10,12 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.rewrite.EncryptionProgress;
 import io.coffer.common.metadata.value.KeyCustody;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -38,6 +41,7 @@ public final class Secrecy {
     private final Parts parts;
     private final MetadataService metadata;
     private final DriveHistory history;
+    private final NamedValue<HeldOrphans, RequestException> orphans;
 
     /** The disks and nodes at the last round. Used by the job's thread. */
     private Set<Object> recorded = Set.of();
@@ -71,6 +75,8 @@ public final class Secrecy {
         this.parts = parts;
         this.metadata = parts.metadata();
         this.history = new DriveHistory(metadata, parts.reports());
+        this.orphans = new NamedValue<>(
+                metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
     }
 
     public Job job(WorkAssignment.Source share) {
@@ -203,7 +209,8 @@ public final class Secrecy {
                         map,
                         uses,
                         plaintext(map),
-                        KeyCustody.in(metadata).read().value())
+                        KeyCustody.in(metadata).read().value(),
+                        orphans.read().value().restoredMillis())
                 .of(name);
     }
 }
