@@ -6,6 +6,8 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.metadata.value.SystemGroup;
@@ -13,6 +15,7 @@ import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.NodeConfig;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 
 /** Lets a command on a dataserver's host call the metaservers with that node's certificate, and so with no more than its rights. Used by one thread. */
@@ -32,6 +35,18 @@ public final class DataserverVoice implements AutoCloseable {
             return group.map();
         } catch (MetadataUnavailableException | RefusedException e) {
             throw new IOException("the metaservers gave no cluster map: " + e.getMessage(), e);
+        }
+    }
+
+    /** The JSON of the node's present and former disks, as docs/internals/formats/drive-history.md describes it. */
+    public String driveHistory() throws IOException, InterruptedException {
+        try {
+            return StandardCharsets.UTF_8
+                    .decode(group.ask(new ClusterQuery.GetDocument(ValueNames.DRIVE_HISTORY + node))
+                            .value())
+                    .toString();
+        } catch (MetadataUnavailableException | RefusedException e) {
+            throw new IOException("the metaservers gave no history of this host's drives: " + e.getMessage(), e);
         }
     }
 

@@ -258,7 +258,9 @@ public final class CallerRights implements ServerInterceptor {
     public static boolean mayQuery(PeerIdentity caller, Query query) {
         return switch (query.getQueryCase()) {
             case GET_CLUSTER_MAP, GET_CLUSTER_ID, GET_MEMBER_MARKS -> true;
-            case GET_DOCUMENT -> maySee(caller, query.getGetDocument().getName());
+            case GET_DOCUMENT ->
+                maySee(caller, query.getGetDocument().getName())
+                        || query.getGetDocument().getName().equals(ValueNames.DRIVE_HISTORY + caller.node());
             default -> caller.role() != Node.Role.DATASERVER;
         };
     }

@@ -354,6 +354,11 @@ final class CallerRightsTest {
         assertThat(tell(role -> new ClusterCommand.SetDocument("authority", 1, ByteBuffer.allocate(1))))
                 .isEqualTo(METASERVER);
         assertThat(ask(new ClusterQuery.GetDocument("settings"))).isEqualTo(NO_DATASERVER);
+        assertThat(ask(new ClusterQuery.GetDocument("drive-history/" + OTHER))).isEqualTo(NO_DATASERVER);
+        String own = "drive-history/" + self(Node.Role.DATASERVER);
+        assertThat(ask(new ClusterQuery.GetDocument(own))).contains(Node.Role.DATASERVER);
+        assertThat(tell(role -> new ClusterCommand.SetDocument(own, 1, ByteBuffer.allocate(1))))
+                .isEqualTo(NO_DATASERVER);
         assertThat(tell(role -> new ClusterCommand.RedeemToken(
                         "t", ByteBuffer.allocate(32), role, self(role), ByteBuffer.allocate(32))))
                 .isEqualTo(METASERVER);

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The cluster's view of this host's disks. It uses the admin API if the host has a key, so that the audit log has the changes. Otherwise it has only
@@ -75,9 +76,16 @@ sealed interface ClusterDisks extends AutoCloseable {
                         + ", until 'coffer disk add --replace DISK' has taken it out");
     }
 
-    private static Optional<String> foreign(DiskIdentity disk) {
-        return Optional.of(
-                "it is a disk of the store " + disk.cluster() + ", from a node that this host's store does not list");
+    /**
+     * The same for a disk that is not on the cluster map. Only the store's history of drives tells a removed one from one that was added after the backup
+     * that the store was restored from.
+     */
+    private static Optional<String> needOfUnlisted(DiskIdentity disk, boolean isInHistory) {
+        return isInHistory
+                ? Optional.empty()
+                : Optional.of(
+                        "it is a disk of the store " + disk.cluster()
+                                + ", and this host's store has no record of it. After a restore, it may hold the only copy of later data");
     }
 
     /** The classes of the disks of all hosts. */
@@ -210,9 +218,7 @@ sealed interface ClusterDisks extends AutoCloseable {
         @Override
         public Optional<String> need(DiskIdentity identity) throws SetupException {
             try {
-                List<JsonNode> disks =
-                        admin.list(Map.of(), "disks").valueStream().toList();
-                for (JsonNode disk : disks) {
+                for (JsonNode disk : admin.list(Map.of(), "disks")) {
                     if (disk.path("diskId").asString().equals(identity.disk().toString())) {
                         String path = disk.path("path").asString();
                         return ClusterDisks.need(
@@ -222,12 +228,13 @@ sealed interface ClusterDisks extends AutoCloseable {
                                 disk.path("unreadableVolumes").asInt());
                     }
                 }
-                return disks.stream()
-                                .anyMatch(disk -> disk.path("nodeId")
-                                        .asString()
-                                        .equals(identity.node().toString()))
-                        ? Optional.empty()
-                        : foreign(identity);
+                String id = identity.disk().toString();
+                return needOfUnlisted(
+                        identity,
+                        admin.get("disks", id, "returnable")
+                                .path("diskId")
+                                .asString("")
+                                .equals(id));
             } catch (AdminFailure e) {
                 throw new SetupException(String.valueOf(e.getMessage()));
             }
@@ -334,7 +341,12 @@ sealed interface ClusterDisks extends AutoCloseable {
                 ClusterMap map = voice.map();
                 Disk disk = map.disks().get(identity.disk());
                 if (disk == null) {
-                    return map.nodes().containsKey(identity.node()) ? Optional.empty() : foreign(identity);
+                    return needOfUnlisted(
+                            identity,
+                            JsonMapper.shared()
+                                    .readTree(voice.driveHistory())
+                                    .findValuesAsString("disk")
+                                    .contains(identity.disk().toString()));
                 }
                 return ClusterDisks.need(
                         disk.path(),

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The systemd service that uses the disks of this host, with its files.
@@ -30,9 +31,16 @@ record DiskUnit(Machine machine, String role) {
     private static final Pattern VARIABLE = Pattern.compile("(?m)^\\s*(\\w+)=[\"']?(.*?)[\"']?\\s*$");
 
     static DiskUnit find(Machine machine) throws SetupException, IOException, InterruptedException {
-        for (String role : List.of("node", "dataserver", "server")) {
-            DiskUnit unit = new DiskUnit(machine, role);
-            if (Files.exists(unit.configuration()) && RUNNING.contains(unit.property("SubState"))) {
+        List<DiskUnit> configured = Stream.of("node", "dataserver", "server")
+                .map(role -> new DiskUnit(machine, role))
+                .filter(unit -> Files.exists(unit.configuration()))
+                .toList();
+        if (configured.isEmpty()) {
+            throw new SetupException(
+                    "this host is not set up for any of the package's services coffer-node, coffer-dataserver and coffer-server");
+        }
+        for (DiskUnit unit : configured) {
+            if (RUNNING.contains(unit.property("SubState"))) {
                 String variable = unit.isSingle() ? "COFFER_DIRECTORIES" : "COFFER_DISKS";
                 if (unit.variables().containsKey(variable)) {
                     throw new SetupException("%s gets its disks from %s: move them into %s first"

@@ -3,8 +3,10 @@ package io.coffer.deploy.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.id.DiskId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
+import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.cli.cluster.LoopbackPorts;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.it.LoopFileSystem;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -198,7 +201,7 @@ final class DiskAddIT {
         awaitWhole(host, "1 HEALTHY", "3 HEALTHY");
     }
 
-    private void aWorkingDiskIsDrained(LoopHost host) {
+    private void aWorkingDiskIsDrained(LoopHost host) throws Exception {
         assertThat(host.add("--yes", "--format", "A").err()).contains("it has data of the cluster");
         assertThat(succeed(host.add("--yes", "--wipe", "A", "--replace", "C"))).contains("Keep the drive");
         assertThat(host.path("etc/coffer/node.yaml")).content().contains("disks/3");
@@ -212,7 +215,21 @@ final class DiskAddIT {
         awaitWhole(host, "1 HEALTHY", "2 HEALTHY");
         patiently().until(() -> !host.holds("C"));
         assertThat(host.erase("--yes", "--force", "A").err()).contains("it is mounted at");
+        onlyADiskOnRecordCountsAsRemoved(host);
+        Path hidden = Files.move(host.path("etc/coffer/admin.properties"), host.path("hidden"));
+        onlyADiskOnRecordCountsAsRemoved(host);
+        Files.move(hidden, host.path("etc/coffer/admin.properties"));
         assertThat(succeed(host.erase("--yes", "C"))).contains("nothing that is still needed");
+    }
+
+    /** A disk that a restore has forgotten has the ids of the cluster and the node, and an unknown one of its own. */
+    private static void onlyADiskOnRecordCountsAsRemoved(LoopHost host) throws Exception {
+        assertThat(succeed(host.erase("--dry-run", "C"))).contains("nothing that is still needed");
+        DiskIdentity present = DiskIdentity.decode(Files.readAllBytes(host.path("disks/1/" + DiskIdentity.FILE_NAME)));
+        try (ClusterDisks cluster = ClusterDisks.open(DiskUnit.find(host.machine()))) {
+            assertThat(cluster.need(new DiskIdentity(present.cluster(), present.node(), new DiskId(new UUID(1, 2)), 1)))
+                    .hasValueSatisfying(reason -> assertThat(reason).contains("the only copy of later data"));
+        }
     }
 
     private void aPathThatCannotBeUsedRaisesAnAlarm(LoopHost host) throws Exception {

@@ -76,7 +76,7 @@ final class DiskEraseIT {
         unmountAsDiskOfCoffer();
         refused("no whole drive 'B'", "--yes", "B");
         refused("by its serial number, A", "--yes", host.device("A"));
-        refused("cannot be asked whether it needs it", "--yes", "A");
+        refused("cannot be asked whether it needs it (this host is not set up for any", "--yes", "A");
         refused("add --yes", "--force", "A");
         assertThat(host.erase("--force", "--dry-run", "A").exitCode()).isZero();
         try (InputStream _ = Files.newInputStream(Path.of(host.device("A")))) {
