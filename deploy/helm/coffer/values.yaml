@@ -30,13 +30,15 @@ declaredStateSecret: ""
 # The volumes of each pod. Kubernetes refuses changes of these values after the installation.
 # To grow a volume, edit its claim and leave its size here. To add volumes, see docs/deploy/kubernetes.md.
 persistence:
-  # The volume "data" has the metadata and the keys. It also has objects, unless "disks" has had the class "default" from the start.
+  # The size of the volume "data", and of "objects-0" if "disks" is not set.
   size: 10Gi
   # Empty means the default storage class.
   storageClass: ""
-  # Further volumes for the objects of a cluster. Each one counts as a disk that fails alone.
-  # They hold no keys, so a drive that leaves gives no object away. Without them, objects lie beside the keys that decrypt them.
-  disks: []
+  # Further volumes for the objects of a cluster. Each one counts as a disk that fails alone, and holds no key. The volume "data" has
+  # the metadata and the keys. It also has objects, unless there has been a volume of the class "default" from the start.
+  # If this is not set, a new installation gets the volume "objects-0". A single node mirrors its store there, and splits its key
+  # among both volumes and a third one, "state", of 1Gi. With [], a pod has only "data", where objects lie beside the key that decrypts them.
+  # disks:
   #  - name: hdd            # The claims are hdd-0-POD to hdd-3-POD, and are mounted at /disks/hdd-0 to /disks/hdd-3.
   #    count: 4             # The default is 1.
   #    size: 8Ti
@@ -161,7 +163,7 @@ networkPolicy:
 # How long a terminating pod waits until the cluster can spare it. Kubernetes then stops it regardless.
 restartWaitSeconds: 1800
 
-# While it is true, a new pod waits for the commands that recover a cluster from its disks: see docs/deploy/kubernetes.md.
+# While it is true, a new pod waits for the commands that recover a cluster from its disks, and a single node starts without a lost volume: see docs/deploy/kubernetes.md.
 recovery: false
 
 # It is part of the metaservers' addresses, which cannot change after the installation.

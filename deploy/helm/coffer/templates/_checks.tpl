@@ -13,13 +13,18 @@
 {{- $location := .Values.location | default dict -}}
 {{- if eq (int .Values.replicas) 1 -}}
   {{- if .Values.persistence.disks }}{{ fail "persistence.disks needs replicas of 3 or more: a single node keeps its metadata and objects together" }}{{ end -}}
-  {{- if .Values.recovery }}{{ fail "recovery needs replicas of 3 or more: a single node keeps its metadata and objects together" }}{{ end -}}
   {{- if or $location.siteLabel $location.rackLabel }}{{ fail "a label in location needs replicas of 3 or more: a single node has only one failure domain" }}{{ end -}}
 {{- end -}}
+{{- $volumes := list -}}
+{{- range include "coffer.disks" . | fromYamlArray }}{{ $volumes = append $volumes .name }}{{ end -}}
 {{- range .Values.extraEnv -}}
-  {{- if and $.Values.persistence.disks (eq .name "COFFER_DISKS") -}}
-    {{- fail "persistence.disks would replace COFFER_DISKS of extraEnv, and the pods would start without those disks: use only one of the two" -}}
+  {{- if and $volumes (eq .name "COFFER_DISKS") -}}
+    {{- fail "persistence.disks would replace COFFER_DISKS of extraEnv, and the pods would start without those disks: remove the variable, or set persistence.disks to []" -}}
   {{- end -}}
+{{- end -}}
+{{- /* While the StatefulSet exists, Kubernetes itself refuses to drop a volume. */ -}}
+{{- if and (not (has "objects-0" $volumes)) (not (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "coffer.name" .))) (include "coffer.hasClaim" (list . "objects-0")) -}}
+  {{- fail "the pods would start without their volumes objects-0: leave persistence.disks unset, or give it an item with the name objects. If those disks are drained and removed, delete their claims first" -}}
 {{- end -}}
 {{- $names := list -}}
 {{- $classes := list "default" -}}

@@ -51,9 +51,35 @@ dataserver: 9202
 {{- end }}
 {{- end }}
 
+{{/*
+Not empty if the pods get the volume "objects-0" by default. An installed release keeps its volumes, because claim templates cannot change, and so does one
+whose claims outlived it. "helm template" sees neither, but Kubernetes then refuses the change, and "data" stays in use beside an added volume.
+*/}}
+{{- define "coffer.hasDefaultDisk" -}}
+{{- if not (kindIs "slice" .Values.persistence.disks) -}}
+{{- $name := include "coffer.name" . -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- if $set -}}
+  {{- range $set.spec.volumeClaimTemplates }}{{ if eq .metadata.name "objects-0" }}yes{{ end }}{{ end -}}
+{{- else if or (include "coffer.hasClaim" (list . "objects-0")) (not (include "coffer.hasClaim" (list . "data"))) -}}
+  yes
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* The arguments are the root context and the name of a volume. Not empty if the first pod has a claim for it that is not being deleted. */}}
+{{- define "coffer.hasClaim" -}}
+{{- $claim := lookup "v1" "PersistentVolumeClaim" (first .).Release.Namespace (printf "%s-%s-0" (last .) (include "coffer.name" (first .))) -}}
+{{- if and $claim (not $claim.metadata.deletionTimestamp) }}yes{{ end -}}
+{{- end }}
+
 {{/* One item for each further volume of a pod. */}}
 {{- define "coffer.disks" -}}
-{{- range $group := .Values.persistence.disks }}
+{{- $groups := .Values.persistence.disks -}}
+{{- if include "coffer.hasDefaultDisk" . -}}
+{{- $groups = list (dict "name" "objects" "size" .Values.persistence.size "storageClass" .Values.persistence.storageClass) -}}
+{{- end -}}
+{{- range $group := $groups }}
 {{- range until (int ($group.count | default 1)) }}
 - {{ dict "name" (printf "%s-%d" $group.name .) "size" $group.size "storageClass" $group.storageClass "class" ($group.class | default "default") "mountedByNode" $group.mountedByNode | toJson }}
 {{- end }}

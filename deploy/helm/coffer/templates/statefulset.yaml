@@ -7,6 +7,9 @@
 {{- $peers := list (printf "%s-0.%s" $name $domain) (printf "%s-1.%s" $name $domain) (printf "%s-2.%s" $name $domain) -}}
 {{- $scheme := ternary "HTTP" "HTTPS" (empty .Values.tlsSecret) -}}
 {{- $disks := include "coffer.disks" . | fromYamlArray -}}
+{{- /* A single node with two volumes splits its key, and needs a third place to survive the loss of any one. */ -}}
+{{- $state := list -}}
+{{- if and $disks (not $cluster) }}{{ $state = list (dict "name" "state" "size" "1Gi" "storageClass" .Values.persistence.storageClass) }}{{ end -}}
 {{- $ports := include "coffer.clientPorts" . | fromYaml -}}
 {{- $levels := dict "site" (.Values.location).siteLabel "rack" (.Values.location).rackLabel -}}
 apiVersion: apps/v1
@@ -116,7 +119,7 @@ spec:
               exec:
                 command: [sh, /config/pod.sh, await-turn, {{ int .Values.restartWaitSeconds | quote }}]
           {{- else }}
-          command: [coffer, server, /data/store, --config, /config/coffer.yaml]
+          command: [coffer, server, /data/store{{ range $disks }}, /disks/{{ .name }}/store{{ end }}, --config, /config/coffer.yaml{{ if .Values.recovery }}, --accept-older-metadata{{ end }}]
           {{- end }}
           env:
             {{- include "coffer.rootKey" (.Values.existingSecret | default $name) | nindent 12 }}
@@ -180,6 +183,9 @@ spec:
             {{- range $disks }}
             - {name: {{ .name }}, mountPath: /disks/{{ .name }}{{ if .mountedByNode }}, mountPropagation: HostToContainer{{ end }}}
             {{- end }}
+            {{- if $state }}
+            - {name: state, mountPath: /state}
+            {{- end }}
             - {name: run, mountPath: /run/coffer, readOnly: true}
             - {name: tmp, mountPath: /tmp}
             - {name: config, mountPath: /config, readOnly: true}
@@ -209,7 +215,7 @@ spec:
         {{- end }}
         {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
-    {{- range prepend $disks (merge (dict "name" "data") .Values.persistence) }}
+    {{- range prepend (concat $disks $state) (merge (dict "name" "data") .Values.persistence) }}
     - metadata:
         name: {{ .name }}
       spec:

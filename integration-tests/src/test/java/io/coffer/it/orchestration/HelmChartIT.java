@@ -94,6 +94,24 @@ final class HelmChartIT {
             Pod again = kubernetes.start(0);
             awaitReady(again);
             assertThat(inPod(again, "status").path("clusterId").asString()).isEqualTo(store);
+
+            // The steps of docs/deploy/kubernetes.md.
+            again.stop();
+            Files.move(kubernetes.claim(0), temp.resolve("lost"));
+            try (Pod refused = kubernetes.start(0)) {
+                awaitLog(refused, "--accept-older-metadata");
+            }
+            kubernetes.helm("upgrade", "coffer", CHART, "--reuse-values", "--set=recovery=true");
+            Pod recovered = kubernetes.start(0);
+            awaitReady(recovered);
+            inPod(recovered, "disk", "lost", "/data/store");
+            eventually(() -> disks(recovered)
+                    .equals(Map.of(
+                            "/data/store/disk default HEALTHY",
+                            1L,
+                            "/disks/objects-0/store/disk default HEALTHY",
+                            1L)));
+            assertThat(inPod(recovered, "status").path("clusterId").asString()).isEqualTo(store);
         }
     }
 

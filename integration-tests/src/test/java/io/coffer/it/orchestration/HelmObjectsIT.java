@@ -41,23 +41,56 @@ final class HelmObjectsIT {
     private Path temp;
 
     @Test
-    void theFormerValuesGiveTheFormerPodsAndClaims() throws Exception {
+    void theFormerValuesGiveTheFormerClaimsAndTheFormerPodOfASingleNode() throws Exception {
         try (Kubernetes kubernetes = new Kubernetes(temp)) {
             String former = kubernetes.formerChart();
             for (String replicas : List.of("replicas=1", "replicas=3,spread=required")) {
                 String values = "--set=image.tag=fixed,persistence.storageClass=local,config.sftp.address=0.0.0.0:22,"
                         + replicas;
                 kubernetes.helm("install", "coffer", former, values);
-                JsonNode before = kubernetes.statefulSet();
+                // The pods of a cluster now take their location from their nodes.
+                String same = replicas.equals("replicas=1") ? "" : "/volumeClaimTemplates";
+                JsonNode before = kubernetes.statefulSet().at(same);
 
                 kubernetes.helm("upgrade", "coffer", CHART, "--reuse-values");
-                assertThat(kubernetes.statefulSet()).isEqualTo(before);
+                assertThat(kubernetes.statefulSet().at(same)).isEqualTo(before);
                 kubernetes.helm("upgrade", "coffer", CHART, values);
-                assertThat(kubernetes.statefulSet()).isEqualTo(before);
+                assertThat(kubernetes.statefulSet().at(same)).isEqualTo(before);
                 kubernetes.helm("rollback", "coffer", "1");
                 kubernetes.helm("uninstall", "coffer");
             }
         }
+    }
+
+    @Test
+    void onlyANewInstallationGetsTheDefaultVolumesAndNoneIsDroppedWhileItHasAClaim() throws Exception {
+        try (Kubernetes kubernetes = new Kubernetes(temp)) {
+            kubernetes.helm("install", "coffer", CHART);
+            kubernetes.helm("upgrade", "coffer", CHART);
+            assertThat(volumes(kubernetes)).containsExactly("data", "objects-0", "state");
+            kubernetes.helm("uninstall", "coffer");
+
+            addClaim(kubernetes, "data");
+            kubernetes.helm("install", "coffer", CHART);
+            assertThat(volumes(kubernetes)).containsExactly("data");
+            kubernetes.helm("uninstall", "coffer");
+
+            addClaim(kubernetes, "objects-0");
+            String others = "--set=replicas=3,persistence.disks[0].name=hdd,persistence.disks[0].size=1Ti";
+            assertThatThrownBy(() -> kubernetes.helm("install", "coffer", CHART, others))
+                    .hasMessageContaining("without their volumes objects-0");
+            kubernetes.helm("install", "coffer", CHART, "--set=replicas=3");
+            assertThat(volumes(kubernetes)).containsExactly("data", "objects-0");
+        }
+    }
+
+    private static List<String> volumes(Kubernetes kubernetes) throws Exception {
+        return kubernetes.statefulSet().path("volumeClaimTemplates").findValuesAsString("name");
+    }
+
+    private static void addClaim(Kubernetes kubernetes, String volume) throws Exception {
+        kubernetes.api().create(CORE + "persistentvolumeclaims", """
+                {"metadata": {"name": "%s-coffer-0"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}""".formatted(volume));
     }
 
     @Test
