@@ -13,6 +13,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.gateway.Wiring;
 import io.coffer.gateway.store.bucket.BucketService;
 import java.nio.charset.StandardCharsets;
@@ -97,6 +98,23 @@ final class AdminUpgradeTest extends AdminFixture {
         assertThat(ok("POST", "/v1/upgrade/finish", "")).as("again").isEqualTo(status);
         assertThat(ok("GET", "/v1/status", "").get("unfinishedUpgrade").asString())
                 .isEmpty();
+    }
+
+    @Test
+    void anUpgradeWaitsForANewGroupThatWouldOtherwiseKeepItsPlaintext() {
+        GroupId fresh = new GroupId(7);
+        cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.OWN);
+        List<MetadataGroup> groups = new ArrayList<>(group.map().groups().values());
+        groups.add(new MetadataGroup(fresh, List.of(id(1), id(2), id(3))));
+        group.given().map(ClusterMap.of(2, List.copyOf(group.map().nodes().values()), List.of(), List.of(), groups));
+
+        assertThat(run("POST", "/v1/upgrade/finish", "").text())
+                .contains("\"UpgradeUnfinished\"", "metadata group 7 is still starting");
+        assertThat(group.version(GroupId.SYSTEM)).isEqualTo(PREVIOUS);
+
+        group.tell(fresh, new RaiseGroupVersion(PREVIOUS));
+        assertThat(ok("POST", "/v1/upgrade/finish", "").get("finished").asBoolean())
+                .isTrue();
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.coffer.gateway.api.admin.cluster;
 
+import io.coffer.common.metadata.rewrite.EncryptionProgress;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
@@ -127,10 +130,28 @@ final class UpgradeOperations {
             // No gateway of an earlier release is left to add such grants, and a failure leaves the call to be
             // repeated.
             principals.endUnheldGrants();
+            requireGroupsAt(before.version());
         }
         // The leader looks once more: only it knows who was heard until now.
         metadata.submit(new ClusterCommand.RaiseClusterVersion(before.newest()));
         return status();
+    }
+
+    /**
+     * A new bucket group learns the cluster's version within seconds. If it skipped the present one, it would count as a group that has always
+     * encrypted, and its plaintext would stay. A fork has the version of its parent.
+     */
+    private void requireGroupsAt(int version) throws AdminException, RefusedException, RequestException {
+        for (GroupId group : metadata.clusterMap().bucketGroups()) {
+            if (!group.isForked()
+                    && metadata.query(group, new PlaintextQuery.GetEncryptionProgress()).equals(EncryptionProgress.NOT_NEEDED)) {
+                throw new AdminException(
+                        409,
+                        "UpgradeUnfinished",
+                        "the cluster stays at version " + version + ": metadata group " + group.value()
+                                + " is still starting. Try again in a few seconds");
+            }
+        }
     }
 
     UpgradeCheck check(AdminRequest request) throws RefusedException, RequestException {
