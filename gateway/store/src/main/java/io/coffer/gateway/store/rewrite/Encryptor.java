@@ -51,7 +51,7 @@ public final class Encryptor implements Step {
 
     /** These refusals mean that something has changed during a page, which the next round repeats. */
     private static final Set<Refusal> OUTDATED =
-            Set.of(Refusal.SOURCE_CHANGED, Refusal.NO_SUCH_BUCKET, Refusal.SEAL_TOO_OLD);
+            Set.of(Refusal.SOURCE_CHANGED, Refusal.NO_SUCH_BUCKET, Refusal.SEAL_TOO_OLD, Refusal.WRONG_PARTITION);
 
     private final Rewrites rewrites;
     private final MetadataService metadata;
@@ -146,6 +146,7 @@ public final class Encryptor implements Step {
             throw e;
         } catch (RefusedException e) {
             if (!OUTDATED.contains(e.refusal())) {
+                hold(bucket, partition, walk, "the metadata refused a step: " + e.getMessage());
                 throw e;
             }
         }
