@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.replication;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.BufferPool;
@@ -65,6 +66,7 @@ import io.coffer.gateway.store.payload.ExpectedDigests;
 import io.coffer.gateway.store.payload.StreamBody;
 import io.coffer.gateway.store.remote.Remotes;
 import io.coffer.gateway.store.residency.Residency;
+import io.coffer.gateway.store.rewrite.Rewrites;
 import io.coffer.gateway.store.tier.ClassCatalog;
 import io.coffer.gateway.store.tier.LockSettings;
 import io.coffer.gateway.store.tier.Tiers;
@@ -99,6 +101,7 @@ final class SimulatedSite implements AutoCloseable {
     private final OwnSite site;
     private final ChangeLogs logs;
     private final Replications replications;
+    private final Rewrites rewrites;
 
     /** The steps that the sender has left, two for each call to its metadata; negative while it does not die. */
     private final AtomicInteger life = new AtomicInteger(-1);
@@ -116,9 +119,14 @@ final class SimulatedSite implements AutoCloseable {
 
     SimulatedSite(String name, ManualTime time, Duration clockError, long seed, RootKeys roots)
             throws RequestException {
+        this(name, time, clockError, seed, roots, KnownVersions.OWN.newest());
+    }
+
+    SimulatedSite(String name, ManualTime time, Duration clockError, long seed, RootKeys roots, int version)
+            throws RequestException {
         this.name = name;
         clock = () -> Instant.ofEpochMilli(time.millis()).plus(clockError);
-        groups = new MemoryMetadata(clock::millis).upgraded();
+        groups = new MemoryMetadata(clock::millis).upgradedTo(version);
         Random random = new Random(seed);
         metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(10));
         // Each site has other bucket ids, as the identities of real clusters differ.
@@ -148,7 +156,8 @@ final class SimulatedSite implements AutoCloseable {
                 clock,
                 () -> random,
                 new ObjectWriter.Settings(1000, 1 << 20, "replica-3"));
-        ClassCatalog classes = new Tiers(metadata, maps, _ -> null, () -> random, time).classes();
+        Tiers tiers = new Tiers(metadata, maps, _ -> null, () -> random, time);
+        ClassCatalog classes = tiers.classes();
         KeyStore keys = new KeyStore(metadata, roots, "us-east-1", clock, new SecureRandom());
         site = new OwnSite(
                 metadata,
@@ -176,6 +185,7 @@ final class SimulatedSite implements AutoCloseable {
                         "",
                         clock,
                         new SecureRandom()))));
+        rewrites = new Rewrites(metadata, maps, buckets, writer, tiers, keys, new LockSettings(), Runnable::run, clock);
         logs = new ChangeLogs(metadata, maps, buckets);
         replications = new Replications(site, logs, (_, _) -> null, () -> random);
         groups.intercept((call, proceed) -> {
@@ -198,6 +208,10 @@ final class SimulatedSite implements AutoCloseable {
 
     MemoryMetadata groups() {
         return groups;
+    }
+
+    Rewrites rewrites() {
+        return rewrites;
     }
 
     Adoptions adoptions() {
