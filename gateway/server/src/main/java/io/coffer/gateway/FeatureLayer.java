@@ -251,6 +251,7 @@ final class FeatureLayer implements Measured {
         Secrecy secrecy = new Secrecy(new Secrecy.Parts(
                 metadata,
                 store.keys,
+                store.tiers.classes(),
                 store.rewrites::encryptionProgress,
                 node -> DriveReport.ask(inspection.peers(), node),
                 hardware::serials,

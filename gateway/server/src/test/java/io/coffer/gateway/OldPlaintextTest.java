@@ -49,6 +49,10 @@ class OldPlaintextTest {
             assertThat(steps).isLessThan(100);
             job.run();
         }
+        // Further walks may only give versions their encryption.
+        for (int rounds = 0; rounds < 2; ) {
+            rounds += job.run() == Step.Progress.DONE ? 1 : 0;
+        }
     }
 
     private void assertHas(String key, String text, @Nullable String encryption) {

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.codec.DerivedCodec;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.rewrite.PlaintextWalk;
+import io.coffer.common.metadata.rewrite.TierPlaintext;
 import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The rows that track the plaintext of earlier releases: {@code docs/internals/formats/rewritten-data.md}. */
@@ -29,9 +32,10 @@ class PlaintextRowsFormatTest {
 
     @Test
     void theSummary() {
-        assertThat(HEX.formatHex(
-                        DerivedCodec.encode(new PlaintextRows.Summary(1, 300), RewriteMessages.PlaintextRow.class)
-                                .toByteArray()))
-                .isEqualTo("0801" + "10ac02");
+        assertThat(HEX.formatHex(DerivedCodec.encode(
+                                new PlaintextRows.Summary(1, List.of(new TierPlaintext(new VolumeId(7), 300))),
+                                RewriteMessages.PlaintextRow.class)
+                        .toByteArray()))
+                .isEqualTo("0801" + "1a05" + "0807" + "10ac02");
     }
 }

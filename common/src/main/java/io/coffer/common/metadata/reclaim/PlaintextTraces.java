@@ -35,9 +35,9 @@ public record PlaintextTraces(Stage stage, long begunMillis, long walkedMillis, 
 
     /** The places that may still have plaintext, in the order in which it leaves them. */
     public enum Stage {
-        /** Objects and uploads, also those in remote tiers. */
+        /** Objects and uploads on the drives. */
         OBJECTS,
-        /** Replaced or deleted content that is kept for its readers, and packs that may have dead plaintext between their entries. */
+        /** Replaced or deleted content that is kept for its readers, restored copies of remote plaintext, and packs that may have dead plaintext between their entries. */
         REFERENCES,
         /** The reclaim queues, in which extents wait for backups and for absent disks. */
         DELETIONS,
@@ -62,9 +62,9 @@ public record PlaintextTraces(Stage stage, long begunMillis, long walkedMillis, 
         return stage != Stage.OBJECTS && isWalked(progress) && progress.finishedMillis() == walkedMillis;
     }
 
-    /** Whether no object has plaintext. A restore from an archive would copy that of a tier to the drives. */
+    /** Whether no object has plaintext on the drives. That of a remote tier is encrypted on its way to them. */
     public static boolean isWalked(EncryptionProgress progress) {
-        return progress.state() == EncryptionProgress.State.DONE && progress.tierBytes() == 0;
+        return progress.state() == EncryptionProgress.State.DONE;
     }
 
     /** Packs that were born before this time may have plaintext, and must be rewritten now. It is 0 in the other stages. */

@@ -47,7 +47,7 @@ public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R
      * Searches the rows that outlive their objects for the first one that keeps plaintext. Send it only from cluster version 9 on.
      *
      * @param position empty, or from an earlier reply
-     * @param packsBeforeMillis a pack in use that was born before this time counts as plaintext
+     * @param packsBeforeMillis a pack in use, or a restored copy, that was born before this time counts as plaintext
      */
     record FindTrace(ByteBuffer position, long packsBeforeMillis) implements ReclaimQuery<TraceReply> {
         public FindTrace {

@@ -122,6 +122,7 @@ public final class PartitionRules {
         PlaintextRows.begin(tx, stamp);
         for (StoredPartition stored : tx.all(BucketRows.PARTITIONS, new byte[0])) {
             if (!stored.gone() && Usage.of(tx, stored.partition().id()).rows() > 0) {
+                PlaintextRows.reopen(tx);
                 PlaintextRows.queue(tx, stamp, stored.bucket(), "");
             }
         }

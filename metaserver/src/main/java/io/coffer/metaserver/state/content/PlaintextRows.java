@@ -2,18 +2,24 @@ package io.coffer.metaserver.state.content;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.UploadId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.PlaintextWalk;
+import io.coffer.common.metadata.rewrite.TierPlaintext;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * {@code docs/internals/formats/rewritten-data.md}.
  *
  * <p>Invariants: a version with an encryption has only sealed runs. A version without one, and an upload with plaintext, lies ahead of a queued
- * walk, unless all its plaintext is in remote tiers.
+ * walk, unless all its plaintext is in remote tiers. While {@link Summary#finishedMillis} is set, none has plaintext on the drives, and the queued
+ * walks only give versions their encryption and count the plaintext in tiers.
  */
 public final class PlaintextRows {
     public static final Table<PlaintextWalk> WALKS =
@@ -31,20 +38,24 @@ public final class PlaintextRows {
     private static final Table<Summary> SUMMARY =
             Table.ofRecords(Family.META, Summary.class, RewriteMessages.PlaintextRow.getDefaultInstance());
 
-    /** The remote extents that {@link Summary#tierBytes} counts. */
+    /** The remote extents that {@link Summary#inTiers} counts. */
     private static final Table<Boolean> REMOTE = new Table<>(Family.RECLAIM, ScalarRows.PRESENT);
 
     private static final byte[] SUMMARY_ROW = Keys.utf8("plaintext");
     private static final byte WALKS_PART = 0x50;
     private static final byte REMOTE_PART = 0x51;
 
-    /** @param finishedMillis the time at which a walk last left the queue */
-    public record Summary(long finishedMillis, long tierBytes) {}
+    /** @param finishedMillis the time since which no version or upload has plaintext on the drives; 0 while some may */
+    public record Summary(long finishedMillis, List<TierPlaintext> inTiers) {
+        public Summary {
+            inTiers = List.copyOf(inTiers);
+        }
+    }
 
     private PlaintextRows() {}
 
     public static void begin(Transaction tx, Stamp stamp) {
-        tx.put(SUMMARY, SUMMARY_ROW, new Summary(stamp.dateMillis(), 0));
+        tx.put(SUMMARY, SUMMARY_ROW, new Summary(stamp.dateMillis(), List.of()));
     }
 
     public static @Nullable Summary summary(Reader reader) {
@@ -61,6 +72,24 @@ public final class PlaintextRows {
      */
     public static boolean mayJoin(Reader reader, @Nullable Encryption one, @Nullable Encryption other) {
         return Encryption.mayShare(one, other) || (Encryption.mayJoin(one, other) && isTracked(reader));
+    }
+
+    /** Queues the key of new content without an encryption. */
+    public static void noteContent(Transaction tx, Stamp stamp, BucketId bucket, String key, Content content) {
+        Summary summary = summary(tx);
+        if (summary != null
+                && summary.finishedMillis() != 0
+                && plaintext(tx, content).stream().anyMatch(PlaintextRows::isOnDrives)) {
+            reopen(tx);
+        }
+        queue(tx, stamp, bucket, key);
+    }
+
+    /** Notes that the drives may have plaintext until the queue is empty. The caller queues its walk. */
+    public static void reopen(Transaction tx) {
+        if (isTracked(tx)) {
+            setFinished(tx, 0);
+        }
     }
 
     /** Makes sure that a walk passes all rows of a key, or of the bucket if the key is empty. */
@@ -85,10 +114,52 @@ public final class PlaintextRows {
 
     public static void finish(Transaction tx, Stamp stamp, PlaintextWalk walk) {
         tx.delete(WALKS, walk(walk.bucket(), walk.key()));
-        tx.put(
-                SUMMARY,
-                SUMMARY_ROW,
-                new Summary(stamp.dateMillis(), requireSummary(tx).tierBytes()));
+        if (requireSummary(tx).finishedMillis() == 0 && !hasWalks(tx)) {
+            setFinished(tx, stamp.dateMillis());
+        }
+    }
+
+    private static boolean hasWalks(Reader reader) {
+        try (Rows<PlaintextWalk> rows = reader.scanPrefix(WALKS, walks())) {
+            return rows.valid();
+        }
+    }
+
+    private static void setFinished(Transaction tx, long millis) {
+        tx.put(SUMMARY, SUMMARY_ROW, new Summary(millis, requireSummary(tx).inTiers()));
+    }
+
+    /** Whether a run lies in this store, and not in a remote tier. */
+    public static boolean isOnDrives(StoredRun run) {
+        return !(run instanceof StoredRun.InExtent(ExtentSlice slice)
+                && slice.volume().isTier());
+    }
+
+    /** The runs of some content that have no seal. */
+    public static List<StoredRun> plaintext(Reader reader, Content content) {
+        List<StoredRun> found = new ArrayList<>();
+        addPlaintext(reader, content, found);
+        return found;
+    }
+
+    private static void addPlaintext(Reader reader, Content content, List<StoredRun> found) {
+        switch (content) {
+            case Content.Runs(List<StoredRun> runs) ->
+                runs.stream().filter(run -> run.seal().isNone()).forEach(found::add);
+            case Content.Assembly(UploadId upload) ->
+                reader.all(ContentRows.PARTS, ContentRows.assembly(upload))
+                        .forEach(part -> addPlaintext(reader, part.content(), found));
+            case Content.Chain chain -> {
+                try (Rows<StoredPiece> pieces = reader.scan(
+                        ContentRows.PIECES,
+                        ContentRows.piece(chain.id(), 1),
+                        ContentRows.piece(chain.id(), chain.length() + 1))) {
+                    for (; pieces.valid(); pieces.next()) {
+                        addPlaintext(reader, pieces.value().content(), found);
+                    }
+                }
+            }
+        }
     }
 
     /** The prefix of all rows of {@link #WALKS}. */
@@ -106,21 +177,26 @@ public final class PlaintextRows {
     public static void noteRemote(Transaction tx, ExtentSlice slice) {
         if (tx.get(REMOTE, remote(slice.extent())) == null) {
             tx.put(REMOTE, remote(slice.extent()), true);
-            countRemote(tx, slice.extentLength());
+            countRemote(tx, slice.volume(), slice.extentLength());
         }
     }
 
     /** Notes that the last run has left a remote extent. */
-    public static void releaseRemote(Transaction tx, ExtentId extent, long length) {
+    public static void releaseRemote(Transaction tx, ExtentId extent, StoredExtent stored) {
         if (tx.get(REMOTE, remote(extent)) != null) {
             tx.delete(REMOTE, remote(extent));
-            countRemote(tx, -length);
+            countRemote(tx, stored.volume(), -stored.length());
         }
     }
 
-    private static void countRemote(Transaction tx, long bytes) {
+    private static void countRemote(Transaction tx, VolumeId tier, long bytes) {
         Summary before = requireSummary(tx);
-        tx.put(SUMMARY, SUMMARY_ROW, new Summary(before.finishedMillis(), before.tierBytes() + bytes));
+        tx.put(
+                SUMMARY,
+                SUMMARY_ROW,
+                new Summary(
+                        before.finishedMillis(),
+                        TierPlaintext.sum(before.inTiers(), List.of(new TierPlaintext(tier, bytes)))));
     }
 
     private static Summary requireSummary(Reader reader) {

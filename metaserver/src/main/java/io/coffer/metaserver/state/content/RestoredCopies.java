@@ -18,7 +18,7 @@ import java.util.Objects;
  */
 public final class RestoredCopies {
 
-    private static final Table<TierCommand.KeepCopy> COPIES = Table.ofMessages(
+    public static final Table<TierCommand.KeepCopy> COPIES = Table.ofMessages(
             Family.RECLAIM,
             TierMessages.KeepCopy.parser(),
             TierCommand.KeepCopy::toMessage,
@@ -95,7 +95,21 @@ public final class RestoredCopies {
 
     /** For metadata from a backup, whose copies may have been deleted since. */
     public static void dropAll(Transaction tx, long nowMillis) {
-        tx.all(COPIES, TierRows.row(PART)).forEach(kept -> drop(tx, kept.remote(), nowMillis));
+        tx.all(COPIES, rows()).forEach(kept -> drop(tx, kept.remote(), nowMillis));
+    }
+
+    /** The prefix of all rows of {@link #COPIES}. */
+    public static byte[] rows() {
+        return TierRows.row(PART);
+    }
+
+    /** Whether a copy was made before a time, and has the bytes of its remote extent as they are. */
+    public static boolean mayBePlaintext(Reader reader, TierCommand.KeepCopy kept, long beforeMillis) {
+        ExtentSlice copy = copyOf(kept);
+        return copy.extent().birthMillis() < beforeMillis
+                && copy.extentLength()
+                        == Objects.requireNonNull(reader.get(ContentRows.EXTENTS, ContentRows.extent(kept.remote())))
+                                .length();
     }
 
     private static ExtentSlice copyOf(TierCommand.KeepCopy kept) {

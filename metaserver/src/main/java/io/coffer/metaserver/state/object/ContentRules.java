@@ -348,7 +348,7 @@ public final class ContentRules {
         if (extent.volume().isTier()) {
             TierRows.countExtent(tx, extent, -1, 1);
             RestoredCopies.drop(tx, id, nowMillis);
-            PlaintextRows.releaseRemote(tx, id, extent.length());
+            PlaintextRows.releaseRemote(tx, id, extent);
         }
         if (stored.standsInFor() != null && id.equals(stored.extent())) {
             StandInQueue.remove(tx, id);

@@ -250,7 +250,7 @@ public final class KeyVersions {
     /** Notes a version in a row that the search for plaintext may have passed. */
     void notePlaintext(StoredVersion version) {
         if (version.mayHavePlaintext()) {
-            PlaintextRows.queue(tx, scope.stamp(), scope.bucket(), key);
+            PlaintextRows.noteContent(tx, scope.stamp(), scope.bucket(), key, version.content());
         }
     }
 

@@ -6,14 +6,18 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.TraceReply;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.PlaintextRows;
+import io.coffer.metaserver.state.content.RestoredCopies;
 import io.coffer.metaserver.state.content.StoredRun;
 import io.coffer.metaserver.state.object.HistoryRows;
+import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Table;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * that takes many pages. A position is the number of a table, followed by the key of a row.
  */
 final class TraceSearch {
-    private record Section<V>(Table<V> table, Predicate<Rows<V>> keepsPlaintext) {}
+    private record Section<V>(Table<V> table, Supplier<byte[]> prefix, Predicate<Rows<V>> keepsPlaintext) {
+        Section(Table<V> table, Predicate<Rows<V>> keepsPlaintext) {
+            this(table, () -> new byte[0], keepsPlaintext);
+        }
+    }
 
     private TraceSearch() {}
 
@@ -38,7 +46,11 @@ final class TraceSearch {
                         ContentRows.EXTENTS,
                         row -> row.value().packedBy() != null
                                 && row.value().references() > 0
-                                && ContentRows.extentId(row.key()).birthMillis() < q.packsBeforeMillis()));
+                                && ContentRows.extentId(row.key()).birthMillis() < q.packsBeforeMillis()),
+                new Section<>(
+                        RestoredCopies.COPIES,
+                        RestoredCopies::rows,
+                        row -> RestoredCopies.mayBePlaintext(reader, row.value(), q.packsBeforeMillis())));
         ByteBuffer position = q.position().duplicate();
         int number = position.hasRemaining() ? position.get() : 0;
         if (number < 0 || number >= sections.size()) {
@@ -57,7 +69,11 @@ final class TraceSearch {
     /** Returns null at the end of the table. */
     private static <V> @Nullable TraceReply scan(
             Reader reader, Section<V> section, int number, byte[] from, int limit) {
-        try (Rows<V> rows = reader.scan(section.table(), from, null)) {
+        byte[] prefix = section.prefix().get();
+        try (Rows<V> rows = reader.scan(
+                section.table(),
+                from.length == 0 ? prefix : from,
+                prefix.length == 0 ? null : Keys.successor(prefix))) {
             for (int count = 0; rows.valid(); rows.next(), count++) {
                 boolean found = section.keepsPlaintext().test(rows);
                 if (found || count == limit) {
@@ -71,7 +87,8 @@ final class TraceSearch {
     /** The runs of assemblies and chains are in rows of their own. */
     private static boolean hasPlaintext(Content content) {
         return content instanceof Content.Runs(List<StoredRun> runs)
-                && runs.stream().anyMatch(run -> run.length() > 0 && run.seal().isNone());
+                && runs.stream()
+                        .anyMatch(run -> run.length() > 0 && run.seal().isNone() && PlaintextRows.isOnDrives(run));
     }
 
     private static ByteBuffer position(int section, byte[] row) {

@@ -1,7 +1,6 @@
 package io.coffer.metaserver.state.rewrite;
 
 import io.coffer.common.id.BucketId;
-import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -20,9 +19,7 @@ import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
-import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.PlaintextRows;
-import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.state.upload.UploadRows;
@@ -79,7 +76,7 @@ public final class PlaintextRules {
     /** An upload never gets an encryption, because a part that began before the upgrade may still arrive. Its completion queues its key. */
     private static boolean confirmUpload(Transaction tx, RunPosition at) {
         return tx.get(UploadRows.UPLOADS, at.rowKey()) == null
-                || areRemote(tx, plaintext(tx, new Content.Assembly(UploadRows.uploadId(at.rowKey()))));
+                || areRemote(tx, PlaintextRows.plaintext(tx, new Content.Assembly(UploadRows.uploadId(at.rowKey()))));
     }
 
     /** Returns false if the key needs another walk. A version that has left its row may be in a section that this walk omits. */
@@ -88,7 +85,7 @@ public final class PlaintextRules {
         if (version == null || !version.mayHavePlaintext()) {
             return version != null;
         }
-        List<StoredRun> left = plaintext(tx, version.content());
+        List<StoredRun> left = PlaintextRows.plaintext(tx, version.content());
         if (left.isEmpty()) {
             tx.put(
                     at.versions(),
@@ -110,32 +107,6 @@ public final class PlaintextRules {
             }
         }
         return all;
-    }
-
-    private static List<StoredRun> plaintext(Reader reader, Content content) {
-        List<StoredRun> found = new ArrayList<>();
-        addPlaintext(reader, content, found);
-        return found;
-    }
-
-    private static void addPlaintext(Reader reader, Content content, List<StoredRun> found) {
-        switch (content) {
-            case Content.Runs(List<StoredRun> runs) ->
-                runs.stream().filter(run -> run.seal().isNone()).forEach(found::add);
-            case Content.Assembly(UploadId upload) ->
-                reader.all(ContentRows.PARTS, ContentRows.assembly(upload))
-                        .forEach(part -> addPlaintext(reader, part.content(), found));
-            case Content.Chain chain -> {
-                try (Rows<StoredPiece> pieces = reader.scan(
-                        ContentRows.PIECES,
-                        ContentRows.piece(chain.id(), 1),
-                        ContentRows.piece(chain.id(), chain.length() + 1))) {
-                    for (; pieces.valid(); pieces.next()) {
-                        addPlaintext(reader, pieces.value().content(), found);
-                    }
-                }
-            }
-        }
     }
 
     private static List<PlaintextWalk> advance(Transaction tx, Stamp stamp, PlaintextCommand.AdvancePlaintextWalk c) {
@@ -204,11 +175,11 @@ public final class PlaintextRules {
         }
         List<PlaintextWalk> walks = walks(reader, PlaintextRows.walks(), PlaintextRows.walks(), MAX_WALKS);
         return new EncryptionProgress(
-                walks.isEmpty() ? EncryptionProgress.State.DONE : EncryptionProgress.State.RUNNING,
-                walks.isEmpty() ? summary.finishedMillis() : 0,
+                summary.finishedMillis() == 0 ? EncryptionProgress.State.RUNNING : EncryptionProgress.State.DONE,
+                summary.finishedMillis(),
                 total - left,
                 total,
-                summary.tierBytes(),
+                summary.inTiers(),
                 walks.stream()
                         .map(PlaintextWalk::problem)
                         .filter(problem -> !problem.isEmpty())

@@ -196,6 +196,9 @@ public final class RewriteRules {
             }
             // The search for plaintext leaves the runs in tiers behind.
             if (before.volume().isTier() && run.seal().isNone()) {
+                if (!encrypts && !successor.volume().isTier()) {
+                    PlaintextRows.reopen(tx);
+                }
                 PlaintextRows.queue(tx, scope.stamp(), scope.bucket(), key);
             }
         }

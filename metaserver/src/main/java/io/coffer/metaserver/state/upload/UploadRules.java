@@ -106,7 +106,7 @@ public final class UploadRules {
         SealFences.moved(tx, content);
         if (upload.attributes().encryption() == null
                 && part.content().runs().stream().anyMatch(run -> run.seal().isNone())) {
-            PlaintextRows.queue(tx, stamp, scope.bucket(), c.key());
+            PlaintextRows.noteContent(tx, stamp, scope.bucket(), c.key(), content);
         }
         tx.put(ContentRows.PARTS, row, part);
         long bytes = c.size();

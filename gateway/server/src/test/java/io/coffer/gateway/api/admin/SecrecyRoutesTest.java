@@ -18,15 +18,19 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.reclaim.PlaintextTraces;
+import io.coffer.common.metadata.rewrite.EncryptionProgress;
 import io.coffer.common.metadata.rewrite.PlaintextCommand;
 import io.coffer.common.metadata.rewrite.PlaintextQuery;
 import io.coffer.common.metadata.rewrite.PlaintextWalk;
+import io.coffer.common.metadata.rewrite.TierPlaintext;
+import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.value.KeyCustody;
 import io.coffer.gateway.Wiring;
 import io.coffer.gateway.feature.health.secrecy.DriveReport;
 import io.coffer.gateway.feature.health.secrecy.DriveReport.Directory;
 import io.coffer.gateway.feature.health.secrecy.Secrecy;
 import io.coffer.gateway.store.rewrite.Rewrites;
+import io.coffer.gateway.store.tier.Tiers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -55,6 +60,7 @@ final class SecrecyRoutesTest extends AdminFixture {
     private final Secrecy recorder = new Secrecy(new Secrecy.Parts(
             metadata,
             masterKeys,
+            Wiring.find(gateway, Tiers.class).classes(),
             Wiring.find(gateway, Rewrites.class)::encryptionProgress,
             this::report,
             _ -> Map.of(),
@@ -162,6 +168,25 @@ final class SecrecyRoutesTest extends AdminFixture {
                 .filter(alarm -> alarm.get("kind").asString().equals("ENCRYPTION_STALLED"))
                 .map(alarm -> alarm.get("problem").asString())
                 .toList();
+    }
+
+    @Test
+    void theStatusNamesEachTierWithPlaintextAndItsRecall() throws Exception {
+        add("/old", "OLD");
+        upgradeCompletely();
+        StorageClass cold = Wiring.find(gateway, Tiers.class).define("COLD", "replica-1", null, false);
+        EncryptionProgress done = group.ask(GroupId.ONLY_BUCKETS, new PlaintextQuery.GetEncryptionProgress());
+        EncryptionProgress remote = new EncryptionProgress(
+                done.state(), done.finishedMillis(), 0, 0, List.of(new TierPlaintext(cold.id(), 2048)), "");
+        group.intercept((call, proceed) -> call.message() instanceof PlaintextQuery.GetEncryptionProgress
+                ? CompletableFuture.completedFuture(remote)
+                : proceed.get());
+
+        assertThat(summary())
+                .startsWith("every object on the drives is encrypted")
+                .contains(
+                        "of old objects in the tier COLD are not encrypted until 'coffer admin tier recall COLD'",
+                        "but reaches no new one");
     }
 
     @Test

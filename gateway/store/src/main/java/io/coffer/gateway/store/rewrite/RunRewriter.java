@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the stored bytes of runs into new extents or packs, and moves the runs there by compare-and-set. Encrypted and compressed bytes are
- * copied as they are. The plaintext of an earlier release is encrypted on its way to a volume, so that it spreads to no further drive. The work may stop at any point, and several gateways may do the same. Thread-safe.
+ * copied as they are. The plaintext of an earlier release is encrypted on its way to a volume or tier, so that it spreads no further.
+ * The work may stop at any point, and several gateways may do the same. Thread-safe.
  */
 final class RunRewriter {
     private static final Logger LOG = LoggerFactory.getLogger(RunRewriter.class);
@@ -93,7 +94,7 @@ final class RunRewriter {
      */
     Result rewrite(Target target, List<FoundRun> runs) throws JobException, RefusedException, RequestException {
         RewriteBatch batch = new RewriteBatch(metadata, workers, target);
-        new VolumeRewrite(this, copier, batch, false).plan(RunSource.of(runs, true));
+        new VolumeRewrite(this, copier, batch, false).plan(RunSource.of(runs));
         return batch.run();
     }
 
@@ -107,13 +108,13 @@ final class RunRewriter {
         Map<Boolean, List<FoundRun>> byFit = runs.stream()
                 .collect(Collectors.partitioningBy(run -> target.layout().mayPack(run.stored())));
         RewriteBatch batch = new RewriteBatch(metadata, workers, target);
-        new VolumeRewrite(this, copier, batch, true).plan(RunSource.of(byFit.getOrDefault(true, List.of()), true));
+        new VolumeRewrite(this, copier, batch, true).plan(RunSource.of(byFit.getOrDefault(true, List.of())));
         Result fitting = batch.run();
 
         List<FoundRun> others = new ArrayList<>(byFit.getOrDefault(false, List.of()));
         others.addAll(fitting.kept());
         RewriteBatch inKind = new RewriteBatch(metadata, workers, target);
-        new VolumeRewrite(this, copier, inKind, true).planInKind(RunSource.of(others, true));
+        new VolumeRewrite(this, copier, inKind, true).planInKind(RunSource.of(others));
         return new Result(fitting.bytes(), fitting.failed(), fitting.problem(), List.of()).and(inKind.run());
     }
 
@@ -129,7 +130,7 @@ final class RunRewriter {
     Result upload(Target target, OwnedTier tier, List<FoundRun> runs)
             throws JobException, RefusedException, RequestException {
         RewriteBatch batch = new RewriteBatch(metadata, workers, target);
-        new TierUpload(this, metadata, copier, batch, tier).plan(RunSource.of(runs, false));
+        new TierUpload(this, metadata, copier, batch, tier).plan(RunSource.of(runs));
         return batch.run();
     }
 
@@ -138,7 +139,7 @@ final class RunRewriter {
             throws JobException, RefusedException, RequestException {
         RewriteBatch batch = new RewriteBatch(metadata, workers, target);
         new VolumeRewrite(this, copier, batch, false)
-                .writeAlone(new RunSource(List.of(run), true), new DataRun.ExtentRun(same), any -> true);
+                .writeAlone(new RunSource(List.of(run)), new DataRun.ExtentRun(same), any -> true);
         return batch.run();
     }
 

@@ -28,12 +28,12 @@ final class RunSealing implements ExtentCopier.Recoding {
     private final BodySealer.Run run;
     private final RunOpener opener;
     private final BlockChecksums given = new BlockChecksums();
-    private final BlockChecksums opened = new BlockChecksums();
 
     /** Collects one block of the copy, or its tags. */
     private final ByteBuffer collected;
 
     private ByteBuffer tags = ByteBuffer.allocate(0);
+    private BlockChecksums opened = new BlockChecksums();
     private long verified;
 
     /** @param seal the seal that the run will have */
@@ -117,6 +117,13 @@ final class RunSealing implements ExtentCopier.Recoding {
                 collected.clear();
             }
         }
+    }
+
+    /** Lets {@link #verify} begin with the first byte of another copy. */
+    void restartVerification() {
+        opened = new BlockChecksums();
+        verified = 0;
+        collected.clear();
     }
 
     private boolean opens(ByteBuffer block) {

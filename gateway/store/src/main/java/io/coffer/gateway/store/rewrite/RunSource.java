@@ -14,17 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Stored bytes, and the runs that lie in them.
- *
- * @param mayEncrypt whether the copy of an extent with plaintext is to be encrypted
- */
-record RunSource(List<FoundRun> runs, boolean mayEncrypt) {
+/** Stored bytes, and the runs that lie in them. */
+record RunSource(List<FoundRun> runs) {
     /** Groups runs by the bytes that they lie in. */
-    static Collection<RunSource> of(List<FoundRun> runs, boolean mayEncrypt) {
+    static Collection<RunSource> of(List<FoundRun> runs) {
         Map<ByteBuffer, RunSource> sources = new LinkedHashMap<>();
         runs.forEach(run -> sources.computeIfAbsent(
-                        RunReplacement.fingerprint(run.stored()), any -> new RunSource(new ArrayList<>(), mayEncrypt))
+                        RunReplacement.fingerprint(run.stored()), any -> new RunSource(new ArrayList<>()))
                 .runs()
                 .add(run));
         return sources.values();
@@ -34,8 +30,9 @@ record RunSource(List<FoundRun> runs, boolean mayEncrypt) {
         return runs.getFirst().stored();
     }
 
+    /** Whether the copy is the encrypted form of an extent with plaintext. */
     boolean encrypts() {
-        return mayEncrypt && runs.getFirst().plaintext() && stored() instanceof DataRun.ExtentRun;
+        return runs.getFirst().plaintext() && stored() instanceof DataRun.ExtentRun;
     }
 
     /** The length of the copy. */

@@ -50,7 +50,9 @@ final class TierUpload {
             }
             if (slice.volume().equals(tier.id())) {
                 batch.add(() -> lock(source, slice));
-            } else if (successor == null || !successor.volume().equals(tier.id())) {
+            } else if (successor == null
+                    || !successor.volume().equals(tier.id())
+                    || successor.extentLength() != source.length()) {
                 batch.add(() -> upload(source, slice));
             } else if (source.isLocked()) {
                 batch.add(() -> {
@@ -79,15 +81,15 @@ final class TierUpload {
         }
     }
 
-    private void upload(RunSource stored, ExtentSlice slice) throws JobException, RefusedException, RequestException {
+    private void upload(RunSource source, ExtentSlice slice) throws JobException, RefusedException, RequestException {
         ExtentSlice from = rewriter.nearest(batch.target().partition().group(), slice);
-        RunSource source = new RunSource(stored.runs(), from.extentLength() != slice.extentLength());
+        TierObject.Source bytes = (position, into) -> copier.read(from, position, into);
         ExtentId id = copier.successor(slice);
         List<RunReplacement> replacements = source.replacements(batch.successor(source, id, tier.id(), null), true);
         try {
             boolean taken = tier.store(
                     new TierObject(id, source.length()),
-                    (position, into) -> copier.read(from, position, into),
+                    from.extentLength() == source.length() ? bytes : new SealingSource(rewriter, slice, bytes),
                     notes(source.runs().getFirst()),
                     source.lock(metadata.dateClock().millis()),
                     () -> batch.commit(replacements));

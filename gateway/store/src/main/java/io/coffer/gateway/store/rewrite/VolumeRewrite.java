@@ -121,7 +121,7 @@ final class VolumeRewrite {
         List<FoundRun> others =
                 source.runs().stream().filter(run -> !run.isLocked()).toList();
         if (!others.isEmpty()) {
-            planAlone(new RunSource(others, source.mayEncrypt()), kind, isSuitable);
+            planAlone(new RunSource(others), kind, isSuitable);
         }
     }
 

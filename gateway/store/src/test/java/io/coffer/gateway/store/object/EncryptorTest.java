@@ -2,15 +2,25 @@ package io.coffer.gateway.store.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.UploadId;
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.job.JobException;
 import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.encryption.SealedLayout;
+import io.coffer.common.metadata.identity.IdentityCommand;
+import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -19,6 +29,7 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.common.metadata.rewrite.EncryptionProgress;
 import io.coffer.common.metadata.rewrite.FindRuns;
@@ -26,6 +37,7 @@ import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.PlaintextCommand;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.rewrite.RunReplacement;
+import io.coffer.common.metadata.rewrite.TierPlaintext;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.store.bucket.RecoveryWindows;
 import io.coffer.gateway.store.metadata.RandomSplits;
@@ -41,6 +53,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,6 +132,32 @@ class EncryptorTest extends PlaintextFixture {
         complete(bucket, "open", open);
         encryptAll();
         assertEncrypted(bucket, "open", part);
+    }
+
+    @Test
+    void theCompletionOfAnUploadWithEncryptedPartsBringsNoPlaintextBack() throws Exception {
+        byte[] part = bytes(LARGE);
+        UploadId open = upload(bucket, "open", part);
+        group.upgraded();
+        encryptAll();
+        PlaintextTraces gone = gone();
+
+        ahead = ahead.plusMinutes(1);
+        complete(bucket, "open", open);
+        assertThat(gone.restsOn(rewrites.encryptionProgress())).isTrue();
+        encryptAll();
+        assertThat(gone.restsOn(rewrites.encryptionProgress())).isTrue();
+        assertEncrypted(bucket, "open", part);
+
+        put(bucket, "late", SMALL);
+        assertThat(state()).isEqualTo(EncryptionProgress.State.RUNNING);
+        encryptAll();
+        assertThat(gone.restsOn(rewrites.encryptionProgress())).isFalse();
+    }
+
+    private PlaintextTraces gone() throws Exception {
+        return new PlaintextTraces(
+                PlaintextTraces.Stage.GONE, 1, rewrites.encryptionProgress().finishedMillis(), 1, Set.of());
     }
 
     @Test
@@ -203,9 +242,12 @@ class EncryptorTest extends PlaintextFixture {
 
         group.upgraded();
         encryptAll();
-        assertThat(rewrites.encryptionProgress().tierBytes()).isEqualTo(LARGE);
+        assertThat(rewrites.encryptionProgress().inTiers()).containsExactly(new TierPlaintext(cold.id(), LARGE));
         assertThat(head("k").attributes().encryption()).isNull();
+        PlaintextTraces gone = gone();
+        assertThat(gone.restsOn(rewrites.encryptionProgress())).isTrue();
 
+        ahead = ahead.plusMinutes(1);
         tiers.setState(cold, StorageClass.State.RECALLING);
         finish(upkeep);
         finish(mover);
@@ -215,7 +257,8 @@ class EncryptorTest extends PlaintextFixture {
         reclaim();
 
         assertAllEncrypted();
-        assertThat(rewrites.encryptionProgress().tierBytes()).isZero();
+        assertThat(rewrites.encryptionProgress().inTiers()).isEmpty();
+        assertThat(gone.restsOn(rewrites.encryptionProgress())).isTrue();
     }
 
     @Test
@@ -232,6 +275,24 @@ class EncryptorTest extends PlaintextFixture {
         store.faults.clear();
         time.advance(Duration.ofHours(1));
         encryptAll();
+        assertAllEncrypted();
+    }
+
+    @Test
+    void anUnexpectedRefusalIsReportedUntilItEnds() throws Exception {
+        objects.put("k", put(bucket, "k", INLINE));
+        group.upgraded();
+        group.intercept(Interceptor.failing(new RefusedException(Refusal.INVALID_ARGUMENT, "not this run"))
+                .when(call -> call.message() instanceof PlaintextCommand.EncryptInline));
+
+        assertThatThrownBy(() -> finish(encryptor)).isInstanceOf(JobException.class);
+        assertThat(rewrites.encryptionProgress().problem())
+                .startsWith("bucket vault: ")
+                .contains("not this run");
+
+        group.intercept(Interceptor.NONE);
+        encryptAll();
+        assertThat(rewrites.encryptionProgress().problem()).isEmpty();
         assertAllEncrypted();
     }
 
@@ -263,9 +324,50 @@ class EncryptorTest extends PlaintextFixture {
         finish(encryptor);
         assertThat(rewrites.encryptionProgress().problem()).contains(BackgroundRoom.WAITS);
         assertThat(plaintext(bucket)).isNotEmpty();
+        assertThat(store.chunks()).as("the job has taken no space").isEqualTo(3);
+        assertHas(bucket, "k", objects.get("k"));
+        objects.put("client", put(bucket, "client", LARGE));
 
         group.given().disk(new Disk(member.disk(), member.node(), "/d", Disk.State.HEALTHY, 1 << 30, 1 << 30));
         encryptAll();
+        assertAllEncrypted();
+    }
+
+    @Test
+    void theJobWaitsForMemoryAndNeedsOneBuffer() throws Exception {
+        objects.put("k", put(bucket, "k", 3 * LARGE));
+        group.upgraded();
+        List<PooledBuffer> taken = buffers.tryAcquire(buffers.count()).orElseThrow();
+        FutureTask<Void> job = new FutureTask<>(() -> {
+            encryptAll();
+            return null;
+        });
+        Thread.ofVirtual().start(job);
+
+        await().pollInterval(Duration.ofMillis(5)).until(() -> buffers.waiting() > 0);
+        assertThat(state()).isEqualTo(EncryptionProgress.State.RUNNING);
+        taken.getFirst().close();
+        job.get();
+
+        taken.subList(1, taken.size()).forEach(PooledBuffer::close);
+        assertAllEncrypted();
+    }
+
+    @Test
+    void theObjectsOfASuspendedTenantAreEncrypted() throws Exception {
+        group.tell(new IdentityCommand.PutTenant(new Tenant("lab", "", true, 0), true));
+        AccountId tenant = new AccountId("000000000002");
+        group.given().account(new Account(tenant, "a".repeat(64), "ann", "", false, true, 0));
+        group.tell(new IdentityCommand.SetAccountTenant(tenant, "lab"));
+        bucket = group.given().bucket("theirs", tenant);
+        objects.put("k", put(bucket, "k", LARGE));
+        objects.put("inline", put(bucket, "inline", INLINE));
+        group.tell(new AccountCommand.SetAccountEnabled(tenant, false));
+        group.tell(new IdentityCommand.PutTenant(new Tenant("lab", "", false, 0), false));
+
+        group.upgraded();
+        encryptAll();
+
         assertAllEncrypted();
     }
 

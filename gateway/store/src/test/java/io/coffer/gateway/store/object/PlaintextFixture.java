@@ -14,6 +14,7 @@ import io.coffer.common.metadata.rewrite.EncryptionProgress;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.FoundRuns;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -35,13 +36,21 @@ abstract class PlaintextFixture extends LockFixture {
         return rewrites.encryptionProgress().state();
     }
 
+    /** Also ends the walks that only give versions their encryption. */
     void encryptAll() throws Exception {
-        for (int steps = 0; state() != EncryptionProgress.State.DONE; steps++) {
+        for (int steps = 0; state() != EncryptionProgress.State.DONE || hasWalks(); steps++) {
             assertThat(steps)
                     .as("the job ends: %s", rewrites.encryptionProgress())
                     .isLessThan(2000);
             encryptor.run();
         }
+    }
+
+    private boolean hasWalks() {
+        return group.map().bucketGroups().stream()
+                .anyMatch(id -> !group.ask(id, new PlaintextQuery.ListPlaintextWalks(null, 1))
+                        .walks()
+                        .isEmpty());
     }
 
     /** The plaintext runs of a bucket's uploads and of its versions, including the kept ones. */

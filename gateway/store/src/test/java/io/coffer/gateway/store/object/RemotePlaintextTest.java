@@ -9,6 +9,8 @@ import io.coffer.common.job.Step;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.reclaim.TraceReply;
 import io.coffer.common.metadata.tier.Retrieval;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.store.payload.BodySealer;
@@ -17,6 +19,7 @@ import io.coffer.gateway.store.tier.TierLock;
 import io.coffer.gateway.store.tier.TierObject;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -49,13 +52,7 @@ class RemotePlaintextTest extends PlaintextFixture {
         finish(mover);
         group.upgraded();
 
-        Step restorer = rewrites.restores(() -> _ -> true);
-        new Restores(metadata).begin(bucket, head("k"), 1, Retrieval.STANDARD);
-        finish(restorer);
-        remote.finishRestores();
-        ahead = ahead.plusMinutes(31);
-        finish(restorer);
-        remote.expireRestores();
+        restore();
         assertSealed(bytes, origin);
 
         // Both tiers have the same remote here, which has one owner.
@@ -67,6 +64,107 @@ class RemotePlaintextTest extends PlaintextFixture {
         reclaim();
         assertThat(volumes(head("k"))).containsExactly(toOtherTier ? other.id() : COPIES);
         assertSealed(bytes, origin);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {LENGTH, 4 * BLOCK, 4 * BLOCK - 20, 2 * LARGE})
+    void aTransitionEncryptsPlaintextThatTheJobHasNotReached(int length) throws Exception {
+        StorageClass cold = define("COLD", "");
+        byte[] bytes = put(bucket, "k", length);
+        group.upgraded();
+        int chunks = store.chunks();
+
+        transition("k", cold);
+        finish(mover);
+
+        assertThat(volumes(head("k"))).containsExactly(cold.id());
+        assertThat(store.chunks()).as("it needs no space on the drives").isEqualTo(chunks);
+        assertNoRemotePlaintext(bytes);
+        encryptAll();
+        reclaim();
+        assertEncrypted(bucket, "k", bytes);
+        assertThat(rewrites.encryptionProgress().inTiers()).isEmpty();
+    }
+
+    private void assertNoRemotePlaintext(byte[] bytes) {
+        assertThat(remote.extents())
+                .isNotEmpty()
+                .noneMatch(name -> Arrays.equals(remote.objects.get(name), 0, 16, bytes, 0, 16));
+    }
+
+    @Test
+    void sharedPlaintextDoesNotFollowItsUnencryptedCopyIntoATier() throws Exception {
+        StorageClass cold = define("COLD", "");
+        byte[] bytes = put(bucket, "first", LENGTH);
+        share(bucket, "first", bucket, "k");
+        long origin = slices(bucket, "k").getFirst().origin();
+        transition("first", cold);
+        finish(mover);
+        group.upgraded();
+
+        transition("k", cold);
+        finish(mover);
+
+        assertThat(volumes(head("k"))).containsExactly(cold.id());
+        assertSealed(bytes, origin);
+    }
+
+    @Test
+    void remotePlaintextIsEncryptedOnItsWayToAnotherTier() throws Exception {
+        byte[] bytes = put(bucket, "k", LENGTH);
+        transition("k", define("COLD", ""));
+        finish(mover);
+        group.upgraded();
+        encryptAll();
+
+        remote.objects.remove("coffer-tier.json");
+        transition("k", define("OTHER", ""));
+        finish(mover);
+        encryptAll();
+        reclaim();
+
+        assertEncrypted(bucket, "k", bytes);
+        assertThat(rewrites.encryptionProgress().inTiers()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void remotePlaintextCanReachNewDrivesOnlyWhileAnEarlierRestoreLasts(boolean isEarlier) throws Exception {
+        complete(bucket, "k", upload(bucket, "k", bytes(LENGTH)));
+        transition("k", define("DEEP", "DEEP_ARCHIVE"));
+        finish(mover);
+        reclaim();
+        if (!isEarlier) {
+            group.upgraded();
+        }
+        restore();
+        group.upgraded();
+        encryptAll();
+        assertThat(volumes(head("k"))).containsExactly(COPIES);
+        assertThat(hasTrace()).isEqualTo(isEarlier);
+
+        ahead = ahead.plusDays(5);
+        reclaim();
+        assertThat(hasTrace()).isFalse();
+        assertThat(rewrites.encryptionProgress().tierBytes()).isEqualTo(LENGTH);
+    }
+
+    private void restore() throws Exception {
+        Step restorer = rewrites.restores(() -> _ -> true);
+        new Restores(metadata).begin(bucket, head("k"), 1, Retrieval.STANDARD);
+        finish(restorer);
+        remote.finishRestores();
+        ahead = ahead.plusMinutes(31);
+        finish(restorer);
+        remote.expireRestores();
+    }
+
+    private boolean hasTrace() {
+        TraceReply page = new TraceReply(ByteBuffer.allocate(0), false);
+        do {
+            page = group.ask(GROUP, new ReclaimQuery.FindTrace(page.next(), Long.MAX_VALUE));
+        } while (!page.found() && page.next().hasRemaining());
+        return page.found();
     }
 
     @Test

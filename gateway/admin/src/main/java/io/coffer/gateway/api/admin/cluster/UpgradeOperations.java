@@ -1,17 +1,17 @@
 package io.coffer.gateway.api.admin.cluster;
 
-import io.coffer.common.metadata.rewrite.EncryptionProgress;
-import io.coffer.common.metadata.rewrite.PlaintextQuery;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.VersionObstacles;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.rewrite.EncryptionProgress;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
 import io.coffer.gateway.access.identity.NamedPrincipals;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
@@ -144,7 +144,8 @@ final class UpgradeOperations {
     private void requireGroupsAt(int version) throws AdminException, RefusedException, RequestException {
         for (GroupId group : metadata.clusterMap().bucketGroups()) {
             if (!group.isForked()
-                    && metadata.query(group, new PlaintextQuery.GetEncryptionProgress()).equals(EncryptionProgress.NOT_NEEDED)) {
+                    && metadata.query(group, new PlaintextQuery.GetEncryptionProgress())
+                            .equals(EncryptionProgress.NOT_NEEDED)) {
                 throw new AdminException(
                         409,
                         "UpgradeUnfinished",

@@ -7,6 +7,7 @@ import io.coffer.common.unit.DataSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param progress null while a bucket group does not answer
  * @param paused whether an operator has paused the encryption of old objects
+ * @param tiers the bytes of plaintext in remote tiers, by the name of the storage class
  * @param stage the place from which plaintext can still reach a new drive
  * @param goneMillis the time since which it cannot; 0 before that, and in a store that has always encrypted
  * @param plaintextDrives the present drives on which plaintext may lie
@@ -26,6 +28,7 @@ public record EncryptionStatus(
         @Nullable EncryptionProgress progress,
         boolean paused,
         Key key,
+        SortedMap<String, Long> tiers,
         PlaintextTraces.Stage stage,
         long goneMillis,
         List<String> plaintextDrives,
@@ -68,9 +71,9 @@ public record EncryptionStatus(
     /** The whole state as one line of clauses. */
     public String summary() {
         List<String> clauses = new ArrayList<>(List.of(objects()));
-        if (figures().tierBytes() > 0) {
-            clauses.add(size(figures().tierBytes()) + " in remote tiers are not encrypted until they are recalled");
-        }
+        tiers.forEach((name, bytes) -> clauses.add(size(bytes) + " of old objects in the tier " + name
+                + " are not encrypted until 'coffer admin tier recall " + name
+                + "' fetches them, which its provider may bill"));
         if (coverage() == Coverage.ENCRYPTED && !plaintextDrives.isEmpty()) {
             clauses.add("deleted plaintext may lie on " + drives(plaintextDrives) + newDrives());
         }

@@ -14,12 +14,14 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.rewrite.EncryptionProgress;
+import io.coffer.common.metadata.rewrite.TierPlaintext;
 import io.coffer.common.metadata.value.KeyCustody;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.WorkAssignment;
+import io.coffer.gateway.store.tier.ClassCatalog;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -28,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +70,7 @@ public final class Secrecy {
     public record Parts(
             MetadataService metadata,
             KeyStore keys,
+            ClassCatalog classes,
             ProgressSource progress,
             Function<NodeId, Optional<DriveReport>> reports,
             Serials serials,
@@ -162,6 +167,7 @@ public final class Secrecy {
                 plaintext == null ? null : plaintext.progress(),
                 converts && new JobStore<>(metadata).paused().contains(JobKind.ENCRYPTION.label()),
                 key(),
+                tiers(plaintext == null ? List.of() : plaintext.progress().inTiers()),
                 plaintext == null ? PlaintextTraces.Stage.OBJECTS : plaintext.stage(),
                 plaintext == null || plaintext.spreads()
                         ? 0
@@ -170,6 +176,16 @@ public final class Secrecy {
                 keyDrives.stream().sorted().toList(),
                 custody.isShared(),
                 keyDrives.isEmpty() ? "" : keyReason(isSingle, custody, plaintext == null || plaintext.spreads()));
+    }
+
+    private SortedMap<String, Long> tiers(List<TierPlaintext> found) throws RequestException {
+        SortedMap<String, Long> named = new TreeMap<>();
+        for (TierPlaintext plaintext : found) {
+            parts.classes().recent().stream()
+                    .filter(defined -> defined.id().equals(plaintext.tier()))
+                    .forEach(defined -> named.put(defined.name(), plaintext.bytes()));
+        }
+        return named;
     }
 
     private EncryptionStatus.Key key() throws RequestException {
