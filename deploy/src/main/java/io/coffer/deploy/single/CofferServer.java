@@ -308,7 +308,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
 
     private static void replaceLostKeys(GatewayRole gateway) throws StartException {
         try {
-            gateway.gateway().keyStore().replaceLost();
+            gateway.gateway().keyStore().takeover().replaceLost();
         } catch (RequestException | KeyStoreException e) {
             throw new StartException("can't replace the lost master keys: " + e.getMessage(), e);
         }

@@ -190,7 +190,7 @@ final class FeatureLayer implements Measured {
                 parts.outbound().configured(),
                 clock)));
         inspection = Inspection.of(parts.local(), parts.sealer().sealer());
-        store.keys.shareWith(new RootKeyPoll(parts.roots(), inspection.peers()));
+        store.keys.takeover().shareWith(new RootKeyPoll(parts.roots(), inspection.peers()));
         scrapes = new Scrapes(
                 new ScrapeToken(metadata, parts.sealer().sealer(), clock),
                 new ScrapeTargets(inspection.peers(), parts.map()),

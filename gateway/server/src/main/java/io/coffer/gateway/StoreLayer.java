@@ -83,7 +83,7 @@ final class StoreLayer {
         buckets = new BucketCache(metadata, clock);
         documents = new BucketDocuments(metadata, buckets);
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
-        readiness = () -> parts.readiness().get().or(keys::notReady);
+        readiness = () -> parts.readiness().get().or(keys.takeover()::notReady);
         objects = new ObjectService(
                 metadata,
                 reader,

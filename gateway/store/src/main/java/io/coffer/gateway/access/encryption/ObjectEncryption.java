@@ -171,7 +171,7 @@ public final class ObjectEncryption {
 
     /** The encryption of a part of an upload that has none. From cluster version 9, its bytes are sealed nevertheless. */
     public WriteEncryption ofUnencryptedUpload() throws RequestException {
-        return keys.convertsPlaintext() ? storeKey().undeclared() : none();
+        return keys.converted().isUsable() ? storeKey().undeclared() : none();
     }
 
     private static void requireServes(MasterKey key, Bucket bucket) throws RequestException {
@@ -378,7 +378,7 @@ public final class ObjectEncryption {
 
     /** Whether an object's encryption may be one that it has got from the store, and not from a client. */
     public boolean mayBeConverted(@Nullable Encryption encryption) throws RequestException {
-        return Encryption.STORE_KEY.equals(encryption) && keys.convertsPlaintext();
+        return Encryption.STORE_KEY.equals(encryption) && keys.converted().isUsable();
     }
 
     /** A completion needn't have the customer's key of its upload; one that has must have the right one. */

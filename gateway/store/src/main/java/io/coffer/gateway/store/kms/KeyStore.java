@@ -39,7 +39,7 @@ public final class KeyStore {
     private static final Logger LOG = LoggerFactory.getLogger(KeyStore.class);
 
     /** Whose the built-in keys are: nobody's. */
-    private static final AccountId NOBODY = new AccountId("000000000000");
+    static final AccountId NOBODY = new AccountId("000000000000");
 
     private static final int MAX_DESCRIPTION = 200;
 
@@ -55,6 +55,8 @@ public final class KeyStore {
     private final OpenKeys open = new OpenKeys(Ticker.SYSTEM);
     private final Lock creation = new ReentrantLock();
     private final RootWrapping underRoot;
+    private final Takeover takeover;
+    private final ConvertedKey converted;
 
     /** The start of the last read that has found the upgrade unfinished; 0 if there was none. */
     private volatile long unfinishedMillis;
@@ -67,12 +69,23 @@ public final class KeyStore {
         this.region = region;
         this.clock = clock;
         this.random = random;
-        this.underRoot = new RootWrapping(metadata, document, roots, clock, random);
+        this.underRoot = new RootWrapping(metadata, document, roots, random);
+        this.takeover = new Takeover(this, metadata, document, roots, underRoot, clock);
+        this.converted = new ConvertedKey(this, metadata, roots, region, clock, random);
     }
 
-    /** Call it before the first request. Without it, this gateway counts as the only one. */
-    public void shareWith(RootKeyPoll gateways) {
-        underRoot.shareWith(gateways);
+    /** The change from one encryption key to another. */
+    public Takeover takeover() {
+        return takeover;
+    }
+
+    /** The key for the plaintext of earlier releases. */
+    public ConvertedKey converted() {
+        return converted;
+    }
+
+    RootWrapping rootWrapping() {
+        return underRoot;
     }
 
     /** Whether this process has an encryption key, without which there are no keys. */
@@ -107,19 +120,6 @@ public final class KeyStore {
             unfinishedMillis = now;
         }
         return reached;
-    }
-
-    /** Whether versions and uploads without an encryption may get sealed runs. No earlier release could read those. */
-    public boolean convertsPlaintext() throws RequestException {
-        return hasRootKey() && metadata.hasReached(KnownVersions.RELEASE_0_6);
-    }
-
-    /** Whether another encryption key than the current one wraps a version of this key. */
-    public boolean needsRewrap(MasterKey key) {
-        return hasRootKey()
-                && key.versions().stream()
-                        .anyMatch(version ->
-                                !version.root().equals(roots.keys().getFirst().name()));
     }
 
     // Use
@@ -189,7 +189,7 @@ public final class KeyStore {
                 return known.get();
             }
             MasterKey made = which == BuiltInKey.CONVERTED
-                    ? makeConverted()
+                    ? converted.make()
                     : make(NOBODY, which.alias(), which.description(), which.users());
             return builtIn(document.change(keys -> builtIn(keys, which).isPresent() ? keys : with(keys, made)), which)
                     .orElseThrow();
@@ -199,29 +199,6 @@ public final class KeyStore {
         } finally {
             creation.unlock();
         }
-    }
-
-    /** Every gateway makes the same key, also after the restore of a backup that lacks it. */
-    private MasterKey makeConverted() throws RequestException, KeyStoreException {
-        if (!hasRootKey() || !(roots.keys().getLast() instanceof LocalRootKey clusterKey)) {
-            throw new KeyStoreException(Reason.NO_ROOT_KEY, "this process does not have the cluster key");
-        }
-        BuiltInKey which = BuiltInKey.CONVERTED;
-        UUID id = DataSeal.Wrapper.DERIVING.id();
-        long now = clock.millis();
-        List<MasterKey.Version> versions =
-                List.of(RootWrapping.wrapped(underRoot.commonRoot(), id, 1, now, clusterKey.convertedKey()));
-        return new MasterKey(
-                id, NOBODY, region, which.description(), which.alias(), true, now, versions, 1, which.users());
-    }
-
-    /**
-     * Returns the encryptor for the copy of stored plaintext: one run of {@code length} bytes, whose seal is
-     * {@code Seal.derived(origin, length)}. It must be given exactly the stored bytes with this origin and length,
-     * because each call has the same key and nonces.
-     */
-    public BodySealer derivedSealer(long origin, long length) throws RequestException {
-        return wrapping(DataSeal.Wrapper.DERIVING, "").derivedSealer(origin, length, random);
     }
 
     private void lockCreation() throws RequestException {
@@ -483,34 +460,5 @@ public final class KeyStore {
             return all;
         });
         return changed.stream().filter(key -> key.id().equals(id)).findFirst().orElseThrow();
-    }
-
-    // The encryption key
-
-    /** Says so if this process lacks the encryption key that the key store was last seen to use. It never waits. */
-    public Optional<String> notReady() {
-        return underRoot.notReady();
-    }
-
-    /**
-     * Wraps all master keys again with the first encryption key, as the rotation of a key inside Vault requires. Data and data keys do not change.
-     *
-     * @return the number of versions that were wrapped
-     */
-    public int rewrap() throws RequestException, KeyStoreException {
-        return underRoot.rewrap();
-    }
-
-    RootWrapping rootWrapping() {
-        return underRoot;
-    }
-
-    /** Lets uploads continue after an operator has accepted the loss of an encryption key. The objects under the lost key stay unreadable. */
-    public void replaceLost() throws RequestException, KeyStoreException {
-        for (MasterKey key : keys()) {
-            if (BuiltInKey.isDefault(key) && roots.named(key.newest().root()).isEmpty()) {
-                var _ = rotate(key.id());
-            }
-        }
     }
 }

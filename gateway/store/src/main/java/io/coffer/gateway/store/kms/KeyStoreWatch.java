@@ -47,7 +47,7 @@ public final class KeyStoreWatch {
         } catch (RequestException e) {
             LOG.warn("can't read the key store yet: {}", e.getMessage());
         }
-        store.notReady().ifPresent(reason -> LOG.error("the gateway is not ready: {}", reason));
+        store.takeover().notReady().ifPresent(reason -> LOG.error("the gateway is not ready: {}", reason));
         return Job.every(JobKind.KEY_STORE, DELAY, this::check)
                 .firstAfter(Duration.ZERO)
                 .watching(Changes.Kind.SETTINGS)
@@ -74,7 +74,7 @@ public final class KeyStoreWatch {
 
     private void takeOver() throws RequestException, IOException, JobException {
         try {
-            List<String> lacking = store.rootWrapping().takeOver();
+            List<String> lacking = store.takeover().takeOver();
             waiting = lacking.isEmpty()
                     ? ""
                     : "The new encryption key is not in use yet, because these gateways lack it or do not answer: "

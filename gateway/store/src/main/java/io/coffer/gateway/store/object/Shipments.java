@@ -99,7 +99,7 @@ final class Shipments {
 
     /** A version with the encryption that its recipient should have. */
     ObjectVersion asShipped(ObjectVersion source) throws RequestException {
-        return source.attributes().encryption() == null && keys.convertsPlaintext()
+        return source.attributes().encryption() == null && keys.converted().isUsable()
                 ? withEncryption(source, Encryption.STORE_KEY)
                 : source;
     }

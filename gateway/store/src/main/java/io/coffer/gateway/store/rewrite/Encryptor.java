@@ -101,7 +101,7 @@ public final class Encryptor implements Step {
 
     private List<GroupId> beginRound() throws RequestException {
         hasProblem = false;
-        return rewrites.keys.convertsPlaintext()
+        return rewrites.keys.converted().isUsable()
                 ? rewrites.bucketGroups().stream()
                         .filter(group -> !exempt.contains(group))
                         .toList()

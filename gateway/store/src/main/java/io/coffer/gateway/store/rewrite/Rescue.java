@@ -72,7 +72,7 @@ final class Rescue implements TierUpkeep.Task {
     @Override
     public boolean step() throws JobException, RefusedException, RemoteException, RequestException {
         if (needsUpgrade && walk == null && position.isEmpty()) {
-            if (!rewrites.keys.convertsPlaintext()) {
+            if (!rewrites.keys.converted().isUsable()) {
                 throw new JobException(
                         "the tier has lost versions in encrypted form, which return after coffer admin upgrade finish");
             }

@@ -55,7 +55,7 @@ final class RunSealing implements ExtentCopier.Recoding {
         long length = plain.extentLength();
         return new RunSealing(
                 keys,
-                keys.derivedSealer(plain.origin(), length).run(length),
+                keys.converted().sealer(plain.origin(), length).run(length),
                 Seal.derived(plain.origin(), length),
                 length);
     }

@@ -287,9 +287,9 @@ class KeyStoreTest {
         assertThat(both.wrapping(name(key), ""))
                 .as("the one before still unwraps")
                 .isNotNull();
-        assertThat(both.keys()).allMatch(both::needsRewrap);
-        assertThat(both.rewrap()).isEqualTo(2);
-        assertThat(both.keys()).noneMatch(both::needsRewrap);
+        assertThat(both.keys()).allMatch(both.takeover()::needsRewrap);
+        assertThat(both.takeover().rewrap()).isEqualTo(2);
+        assertThat(both.keys()).noneMatch(both.takeover()::needsRewrap);
         assertThat(both.keys().getFirst().versions())
                 .extracting(MasterKey.Version::root)
                 .containsOnly(second.name());
@@ -298,7 +298,7 @@ class KeyStoreTest {
     }
 
     private static ByteBuffer converted(KeyStore store, long origin) throws RequestException {
-        BodySealer.Run run = store.derivedSealer(origin, 16).run(16);
+        BodySealer.Run run = store.converted().sealer(origin, 16).run(16);
         assertThat(run.seal()).isEqualTo(Seal.derived(origin, 16));
         return Objects.requireNonNull(run.next(ByteBuffer.allocate(16)));
     }

@@ -77,7 +77,7 @@ class KeyStoreWatchTest {
                     CLOCK,
                     random);
             peers = new Peers(id, name, this);
-            store.shareWith(new RootKeyPoll(roots, peers));
+            store.takeover().shareWith(new RootKeyPoll(roots, peers));
             watch = new KeyStoreWatch(store, () -> 0);
             var _ = watch.loadAndFollow();
             gateways.put(name, this);
@@ -123,7 +123,7 @@ class KeyStoreWatchTest {
     private void checkAll() throws JobException {
         for (Gateway gateway : gateways.values()) {
             gateway.watch.check();
-            assertThat(gateway.store.notReady()).isEmpty();
+            assertThat(gateway.store.takeover().notReady()).isEmpty();
         }
     }
 
@@ -138,7 +138,7 @@ class KeyStoreWatchTest {
         a.store.rotate(a.store.create(ACCOUNT, "own", "").id());
         checkAll();
         assertThat(a.watch.waiting()).endsWith(": b, c.");
-        assertThatThrownBy(a.store::rewrap).hasMessageEndingWith(": b, c");
+        assertThatThrownBy(a.store.takeover()::rewrap).hasMessageEndingWith(": b, c");
 
         new Gateway("b", given);
         Gateway c = new Gateway("c", given);
@@ -233,7 +233,7 @@ class KeyStoreWatchTest {
     void aGatewayWithoutTheKeyInUseIsNotReadyAndWrapsNothing() throws Exception {
         MasterKey key = new Gateway("a", given).store.builtIn(BuiltInKey.STORE);
         Gateway b = new Gateway("b");
-        assertThat(b.store.notReady()).get().asString().contains(given.name(), "kms key rotate " + key.id());
+        assertThat(b.store.takeover().notReady()).get().asString().contains(given.name(), "kms key rotate " + key.id());
         assertThatThrownBy(b.watch::check).hasMessageContaining(given.name());
         assertThatThrownBy(() -> b.store.rotate(key.id())).hasMessageContaining("lacks the encryption key");
         assertThat(rootsInUse()).containsExactly(given.name());
@@ -243,8 +243,8 @@ class KeyStoreWatchTest {
     void uploadsContinueAfterALossIsAcceptedAndTheAlarmStays() throws Exception {
         new Gateway("a", given).store.builtIn(BuiltInKey.STORE);
         Gateway a = new Gateway("a");
-        a.store.replaceLost();
-        assertThat(a.store.notReady()).isEmpty();
+        a.store.takeover().replaceLost();
+        assertThat(a.store.takeover().notReady()).isEmpty();
         assertThat(a.store.wrapping(a.store.builtIn(BuiltInKey.STORE), "")).isNotNull();
         assertThatThrownBy(a.watch::check).hasMessageContaining("version 1 of");
 

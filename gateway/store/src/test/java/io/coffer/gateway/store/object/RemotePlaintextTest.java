@@ -175,7 +175,7 @@ class RemotePlaintextTest extends PlaintextFixture {
         for (int index = 0; index < 3; index++) {
             store.delete(new ChunkAddress(members.get(3 + index).disk(), COPIES, 1, lost.extent(), index));
         }
-        BodySealer.Run run = keyStore.derivedSealer(lost.origin(), LENGTH).run(LENGTH);
+        BodySealer.Run run = keyStore.converted().sealer(lost.origin(), LENGTH).run(LENGTH);
         TierObject copy = new TierObject(lost.extent().successor(0, random), lost.encryptedLength());
         ByteBuffer sealed = ByteBuffer.allocate((int) copy.length())
                 .put(Objects.requireNonNull(run.next(ByteBuffer.wrap(bytes))))

@@ -157,7 +157,7 @@ final class MasterKeyOperations {
                 null,
                 keys.isOffered(),
                 keys.hasGivenKey(),
-                all.stream().anyMatch(keys::needsRewrap));
+                all.stream().anyMatch(keys.takeover()::needsRewrap));
     }
 
     private static Stream<AccountId> accounts(MasterKey key) {
@@ -244,7 +244,7 @@ final class MasterKeyOperations {
 
     Rewrapped rewrap(AdminRequest request) throws AdminException, RequestException {
         try {
-            return new Rewrapped(keys.rewrap());
+            return new Rewrapped(keys.takeover().rewrap());
         } catch (KeyStoreException e) {
             throw refused(e);
         }

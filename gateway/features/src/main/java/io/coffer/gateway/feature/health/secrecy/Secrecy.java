@@ -193,7 +193,7 @@ public final class Secrecy {
         if (!keys.hasGivenKey()) {
             return keys.hasRootKey() ? EncryptionStatus.Key.BUILT_IN : EncryptionStatus.Key.UNKNOWN;
         }
-        return keys.keys().stream().anyMatch(keys::needsRewrap)
+        return keys.keys().stream().anyMatch(keys.takeover()::needsRewrap)
                 ? EncryptionStatus.Key.CHANGING
                 : EncryptionStatus.Key.OPERATOR;
     }
