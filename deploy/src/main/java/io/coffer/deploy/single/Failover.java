@@ -97,7 +97,7 @@ record Failover(
     private boolean inspect(String path) throws IOException {
         boolean present = StoreDirectory.isPresent(path);
         if (present) {
-            complete.markIfOld(RealFileSystem.at(DirectoryNames.canonical(path)).subdirectory(StoreDirectory.META));
+            complete.update(RealFileSystem.at(DirectoryNames.canonical(path)).subdirectory(StoreDirectory.META));
         }
         return present;
     }

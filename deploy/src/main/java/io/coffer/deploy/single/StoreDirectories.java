@@ -222,16 +222,21 @@ final class StoreDirectories {
         if (quorum.allowsStart()) {
             return;
         }
-        String found = "only %d of the %d directories with the store's metadata %s present (%s)"
-                .formatted(
-                        quorum.presentMembers(),
-                        quorum.members().size(),
-                        quorum.presentMembers() == 1 ? "is" : "are",
-                        holders.values().stream().map(StoreDirectory::path).collect(Collectors.joining(", ")));
+        String paths = holders.values().stream().map(StoreDirectory::path).collect(Collectors.joining(", "));
+        String found = quorum.hasMajority()
+                ? "the store ended while it changed its list of directories, and the one then in use is not among those present ("
+                        + paths + ")"
+                : "only %d of the %d directories with the store's metadata %s present (%s)"
+                        .formatted(
+                                quorum.presentMembers(),
+                                quorum.members().size(),
+                                quorum.presentMembers() == 1 ? "is" : "are",
+                                paths);
         if (!accepted) {
             throw new StartException(
-                    found + ", and the others may have later changes. Nothing is served until more"
-                            + " than half of them are present: mount and name the missing drives. If they are permanently lost,"
+                    found + ", and the others may have later changes. Nothing is served until "
+                            + (quorum.hasMajority() ? "that one is" : "more than half of them are")
+                            + " present: mount and name the missing drives. If they are permanently lost,"
                             + " run the command once with --accept-older-metadata, which gives up any changes that only they have");
         }
         LOG.warn("{}, which is accepted: any changes that only the others have are lost", found);

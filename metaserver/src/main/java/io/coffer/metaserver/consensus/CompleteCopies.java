@@ -4,7 +4,6 @@ import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -14,11 +13,9 @@ import java.util.stream.Collectors;
 public final class CompleteCopies {
     private final Set<String> paths;
     private final CopyRecord last;
-    private final Set<UUID> agreed;
 
-    /** @param agreed the members of the last record that reached all of them */
-    CompleteCopies(List<CopySet.Status> all, CopyRecord last, Set<UUID> agreed) {
-        this.agreed = Set.copyOf(agreed);
+    /** @param last the last record that took effect */
+    CompleteCopies(List<CopySet.Status> all, CopyRecord last) {
         this.paths = all.stream()
                 .filter(one -> one.role() != CopySet.Role.BEHIND)
                 .map(CopySet.Status::path)
@@ -32,13 +29,15 @@ public final class CompleteCopies {
 
     /** Whether the process that ran the set may continue with the directories that are there. */
     public boolean allowsContinuing(CopyQuorum found) {
-        return new CopyQuorum(agreed, found.present(), found.unrecorded()).allowsContinuing();
+        return new CopyQuorum(last.members(), found.present(), found.unrecorded()).allowsContinuing();
     }
 
-    /** Notes in a former member that it is old, so that no later process starts from it. Any other directory stays as it is. */
-    public void markIfOld(FileSystem directory) throws IOException {
+    /** Gives a member the last record if that was only announced to it, and notes in a former member that it is old. Any other directory stays as it is. */
+    public void update(FileSystem directory) throws IOException {
         CopyRecord own = CopyRecord.readIntact(directory).orElse(null);
-        if (own != null
+        if (own != null && !own.completedBy(last).equals(own)) {
+            own.completedBy(last).write(directory);
+        } else if (own != null
                 && own.isMember()
                 && !last.members().contains(own.directory())
                 && last.excludes(own)

@@ -149,6 +149,7 @@ public record CopyChoice(List<FileSystem> complete, List<FileSystem> following, 
         Map.Entry<FileSystem, CopyRecord> newest = records.entrySet().stream()
                 .max(Comparator.comparingLong(entry -> entry.getValue().generation()))
                 .orElseThrow();
+        records.replaceAll((_, record) -> record.completedBy(newest.getValue()));
         for (Map.Entry<FileSystem, CopyRecord> other : records.entrySet()) {
             if (other.getValue().isApartFrom(newest.getValue())) {
                 throw new IOException("the metadata in " + pathOf(other.getKey()) + " and in " + pathOf(newest.getKey())

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -19,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * with a higher generation, before anything is acknowledged without a lost one. So at a start {@link CopyChoice} knows which directories have
  * everything; all others are refilled. {@link CopyQuorum} limits how many members may be lost at once.
  *
+ * <p>A change is a two-phase commit, which the live directory coordinates. It is announced in the records of the other members, takes effect in the
+ * live one's, and is then written to the others.
+ *
  * <p>Guarded by the set, except for {@link #isAbandoned} and {@link #requireInUse}.
  */
 final class CopyMembership {
@@ -28,8 +33,8 @@ final class CopyMembership {
     private final List<CopyDirectory> others = new ArrayList<>();
     private long generation;
 
-    /** The members of the last record that reached all of them. */
-    private Set<UUID> agreed = Set.of();
+    /** The members of that generation; none if the live directory has no record. */
+    private SortedSet<UUID> agreed = new TreeSet<>();
 
     /** Whether the groups are open, and the other directories know who is a member now. */
     private boolean begun;
@@ -45,8 +50,10 @@ final class CopyMembership {
 
     /** Locks the directories besides the live one, and reads the records. */
     void open(CopyChoice choice) throws IOException {
-        generation = generationOf(live.files);
-        CopyRecord.readIntact(live.files).ifPresent(record -> agreed = record.members());
+        CopyRecord.readIntact(live.files).ifPresent(record -> {
+            generation = record.generation();
+            agreed = record.members();
+        });
         for (FileSystem directory :
                 choice.complete().subList(1, choice.complete().size())) {
             include(directory, !CopyDirectory.isTwin(directory, all()));
@@ -61,17 +68,18 @@ final class CopyMembership {
 
     private void include(FileSystem directory, boolean member) throws IOException {
         try {
+            CopyRecord.readIntact(directory)
+                    .filter(record -> record.generation() > generation)
+                    .ifPresent(record -> {
+                        generation = record.generation();
+                        agreed = agreed.isEmpty() ? agreed : record.members();
+                    });
             others.add(CopyDirectory.open(directory, member));
-            generation = Math.max(generation, generationOf(directory));
         } catch (AlreadyLockedException e) {
             throw e;
         } catch (IOException e) {
             LOG.warn("cannot copy the metadata to {}: {}", CopyChoice.pathOf(directory), e.getMessage());
         }
-    }
-
-    private static long generationOf(FileSystem directory) throws IOException {
-        return CopyRecord.readIntact(directory).map(CopyRecord::generation).orElse(0L);
     }
 
     /** Writes the first record of this start. */
@@ -93,7 +101,7 @@ final class CopyMembership {
                 return;
             }
             try {
-                lost.write(record(lost), true);
+                announce(lost, live);
                 aware.add(lost.id);
             } catch (IOException e) {
                 failure = new IOException(
@@ -138,29 +146,42 @@ final class CopyMembership {
         return all().stream().filter(directory -> directory.member).toList();
     }
 
-    /** Writes the next generation to all its members, the live one first. */
+    /** Writes the next generation to all its members. */
     void write() throws IOException {
         requireInUse();
-        generation++;
-        try {
-            record(live).write(live.files);
-        } catch (IOException e) {
-            // Directories that are being filled get the generation, too: with a higher one than any member has,
-            // they would make all members look old.
-            generation--;
-            throw e;
+        if (!toOtherMembers(other -> announce(other, live))) {
+            return;
         }
+        SortedSet<UUID> next = CopyDirectory.idsOf(members());
+        new CopyRecord(live.id, generation + 1, next).write(live.files);
+        generation++;
+        agreed = next;
+        toOtherMembers(other -> other.write(record(other), true));
+    }
+
+    private void announce(CopyDirectory to, CopyDirectory coordinator) throws IOException {
+        if (!agreed.isEmpty()) {
+            to.write(new CopyRecord(to.id, generation, agreed, coordinator.id), true);
+        }
+    }
+
+    private interface Step {
+        void take(CopyDirectory directory) throws IOException;
+    }
+
+    /** Returns false if one has failed. Dropping it has then begun another change, which replaces this one. */
+    private boolean toOtherMembers(Step step) {
         for (CopyDirectory other : others) {
             if (other.member) {
                 try {
-                    other.write(record(other), true);
+                    step.take(other);
                 } catch (IOException e) {
                     drop(other, e);
-                    return; // that has written the rest
+                    return false;
                 }
             }
         }
-        agreed = CopyDirectory.idsOf(members());
+        return true;
     }
 
     /** Replaces a damaged record, unless a later one than the expected has been written meanwhile. */
@@ -197,7 +218,7 @@ final class CopyMembership {
             try {
                 if (begun) {
                     if (!new CopyQuorum(agreed, CopyDirectory.idsOf(members()), 0).allowsContinuing()) {
-                        directory.write(record(directory), true);
+                        announce(directory, live);
                     }
                     write();
                     // One that is only slow lacks something from now on, and may be all that is left after a crash.
@@ -229,13 +250,30 @@ final class CopyMembership {
     }
 
     CompleteCopies complete() {
-        return new CompleteCopies(status(), record(live), agreed);
+        return new CompleteCopies(status(), new CopyRecord(live.id, generation, agreed));
     }
 
-    /** Takes directories out of the members when nothing more is acknowledged. */
+    /** Takes directories out of the members when nothing more is acknowledged, so that the next start does not need them. */
     void release(Set<String> paths) {
-        if (begun && !abandoned) {
-            CopyQuorum.release(members(), paths, generation);
+        List<CopyDirectory> staying =
+                members().stream().filter(one -> !paths.contains(one.path())).toList();
+        List<CopyDirectory> leaving =
+                members().stream().filter(one -> !staying.contains(one)).toList();
+        if (!begun || abandoned || leaving.isEmpty() || staying.isEmpty()) {
+            return;
+        }
+        List<CopyDirectory> inOrder =
+                Stream.concat(staying.stream(), leaving.stream()).toList();
+        try {
+            // The coordinator is first, so no record names it if it has gone.
+            for (CopyDirectory directory : inOrder) {
+                announce(directory, staying.getFirst());
+            }
+            for (CopyDirectory directory : inOrder) {
+                directory.write(new CopyRecord(directory.id, generation + 1, CopyDirectory.idsOf(staying)), true);
+            }
+        } catch (IOException e) {
+            LOG.warn("the next start may still need the metadata in {}: {}", paths, e.getMessage());
         }
     }
 

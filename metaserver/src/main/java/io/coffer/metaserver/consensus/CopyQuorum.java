@@ -5,12 +5,12 @@ import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,12 +19,20 @@ import org.slf4j.LoggerFactory;
  * learns that it was dropped, so two rules work together: a start needs more than half of the members, and a running store keeps at least half of them,
  * unless it can tell the others. Directories that were left behind unaware are therefore never enough for a start.
  *
+ * <p>A change of the members may be interrupted, which leaves some directories with the old record and some with the new one. Each of the former
+ * names the change's coordinator, and a start then needs that directory too, because only it can show that the change did not take place.
+ *
  * @param members the directories that the newest record counts as complete
  * @param present the directories that are there
  * @param unrecorded the number of further ones without an intact record, which {@link CopyChoice} compares by their logs
+ * @param coordinators the directories that may have a record after the newest one
  */
-public record CopyQuorum(Set<UUID> members, Set<UUID> present, int unrecorded) {
+public record CopyQuorum(Set<UUID> members, Set<UUID> present, int unrecorded, Set<UUID> coordinators) {
     private static final Logger LOG = LoggerFactory.getLogger(CopyQuorum.class);
+
+    public CopyQuorum(Set<UUID> members, Set<UUID> present, int unrecorded) {
+        this(members, present, unrecorded, Set.of());
+    }
 
     /** Reads the records of the directories, and changes nothing. One that cannot be read counts as absent. */
     public static CopyQuorum among(Collection<FileSystem> directories, ClusterId cluster) {
@@ -42,54 +50,35 @@ public record CopyQuorum(Set<UUID> members, Set<UUID> present, int unrecorded) {
                 LOG.debug("the metadata in {} count as absent", CopyChoice.pathOf(directory), e);
             }
         }
-        Set<UUID> members = records.stream()
-                .max(Comparator.comparingLong(CopyRecord::generation).thenComparing(CopyRecord::isMember))
-                .<Set<UUID>>map(CopyRecord::members)
-                .orElse(Set.of());
+        Optional<CopyRecord> newest = CopyRecord.newest(records);
+        long generation = newest.map(CopyRecord::generation).orElse(0L);
         return new CopyQuorum(
-                members, records.stream().map(CopyRecord::directory).collect(Collectors.toSet()), unrecorded);
+                newest.<Set<UUID>>map(CopyRecord::members).orElse(Set.of()),
+                records.stream().map(CopyRecord::directory).collect(Collectors.toSet()),
+                unrecorded,
+                records.stream()
+                        .filter(record -> record.generation() == generation)
+                        .flatMap(record -> Stream.ofNullable(record.coordinator()))
+                        .collect(Collectors.toSet()));
     }
 
     public int presentMembers() {
         return (int) members.stream().filter(present::contains).count() + unrecorded;
     }
 
-    /** The rule for a start. A store without records has never had a second directory. */
+    /** The rule for a start. */
     public boolean allowsStart() {
+        return hasMajority()
+                && coordinators.stream().filter(id -> !present.contains(id)).count() <= unrecorded;
+    }
+
+    /** A store without records has never had a second directory. */
+    public boolean hasMajority() {
         return members.isEmpty() || 2 * presentMembers() > members.size();
     }
 
     /** The rule for a running store, which knows that it has everything. */
     boolean allowsContinuing() {
         return 2 * presentMembers() >= members.size();
-    }
-
-    /**
-     * Takes members out of a set that acknowledges nothing any more, so that the next start does not need them. They are told first, because they
-     * must not be enough for a start once the others are.
-     */
-    static void release(List<CopyDirectory> members, Set<String> paths, long generation) {
-        List<CopyDirectory> leaving =
-                members.stream().filter(one -> paths.contains(one.path())).toList();
-        List<CopyDirectory> staying =
-                members.stream().filter(one -> !leaving.contains(one)).toList();
-        if (leaving.isEmpty() || staying.isEmpty()) {
-            return;
-        }
-        try {
-            // This changes no record, and fails if a directory that should stay has gone.
-            write(staying, generation, members);
-            write(leaving, generation, staying);
-            write(staying, generation + 1, staying);
-        } catch (IOException e) {
-            LOG.warn("the next start may still need the metadata in {}: {}", paths, e.getMessage());
-        }
-    }
-
-    private static void write(List<CopyDirectory> targets, long generation, List<CopyDirectory> members)
-            throws IOException {
-        for (CopyDirectory target : targets) {
-            target.write(new CopyRecord(target.id, generation, CopyDirectory.idsOf(members)), true);
-        }
     }
 }

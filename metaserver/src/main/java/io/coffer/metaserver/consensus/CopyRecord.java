@@ -8,7 +8,9 @@ import io.coffer.common.io.StorageFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which directories have all metadata, as one of them knows it: its file {@code copies}. {@code docs/internals/formats/raft-storage.md} describes it.
@@ -25,8 +28,13 @@ import java.util.zip.CRC32C;
  * @param directory the one that has this record
  * @param generation rises with every change of the members, and with every start
  * @param members the directories that have everything that was acknowledged
+ * @param coordinator the directory that gets the next generation first, and may have it already; null unless one has been announced
  */
-record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
+record CopyRecord(
+        UUID directory,
+        long generation,
+        SortedSet<UUID> members,
+        @Nullable UUID coordinator) {
     static final String FILE = "copies";
 
     private static final int MAX_BYTES = 16 << 10;
@@ -37,8 +45,20 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
     /** The checksum has the form of a last member, so the record keeps its format. No directory has an id that begins like this. */
     private static final String CHECKSUM_PREFIX = " ffffffff-ffff-ffff-ffff-0000";
 
+    /** Precedes the coordinator. It has the form of a member for the same reason. */
+    private static final String COORDINATOR_PREFIX = "ffffffff-ffff-ffff-ffff-ffffffffffff";
+
     CopyRecord {
         members = new TreeSet<>(members);
+    }
+
+    CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
+        this(directory, generation, members, null);
+    }
+
+    static Optional<CopyRecord> newest(Collection<CopyRecord> records) {
+        return records.stream()
+                .max(Comparator.comparingLong(CopyRecord::generation).thenComparing(CopyRecord::isMember));
     }
 
     /**
@@ -73,7 +93,7 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
     }
 
     /**
-     * Writes it durably. A full disk has room for no second file: there, one that says that its directory lacks something is written over the old
+     * Writes it durably. A full disk has room for no second file: there, one that says that its directory lacks something, or soon may, is written over the old
      * one, or the directory would still be believed. Half of it would be no record, and not be believed either.
      */
     void write(FileSystem to) throws IOException {
@@ -81,7 +101,7 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
         try {
             to.replace(FILE, content);
         } catch (NoSpaceException e) {
-            if (isMember() || !to.exists(FILE)) {
+            if ((isMember() && coordinator == null) || !to.exists(FILE)) {
                 throw e;
             }
             try (StorageFile old = to.open(FILE, OpenMode.READ_WRITE)) {
@@ -95,6 +115,13 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
     /** Whether the directory had everything when this was written. */
     boolean isMember() {
         return members.contains(directory);
+    }
+
+    /** The record that an interrupted change was about to give this directory, if another one has it already; otherwise this one. */
+    CopyRecord completedBy(CopyRecord other) {
+        return coordinator != null && other.generation == generation + 1 && other.members.contains(directory)
+                ? new CopyRecord(directory, other.generation, other.members)
+                : this;
     }
 
     /** Whether each of two directories was used without any that the other one was used with: neither has everything. */
@@ -111,6 +138,9 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
         StringBuilder text = new StringBuilder(
                 "coffer-copies: 1\ndirectory: " + directory + "\ngeneration: " + generation + "\nmembers:");
         members.forEach(member -> text.append(' ').append(member));
+        if (coordinator != null) {
+            text.append(' ').append(COORDINATOR_PREFIX).append(' ').append(coordinator);
+        }
         return withChecksum(text.toString());
     }
 
@@ -129,9 +159,15 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
             return Optional.empty();
         }
         List<String> members = List.of(matcher.group(3).strip().split(" "));
+        UUID coordinator = null;
+        if (members.size() > 2 && members.get(members.size() - 2).equals(COORDINATOR_PREFIX)) {
+            coordinator = UUID.fromString(members.getLast());
+            members = members.subList(0, members.size() - 2);
+        }
         return Optional.of(new CopyRecord(
                 UUID.fromString(matcher.group(1)),
                 Long.parseLong(matcher.group(2)),
-                new TreeSet<>(members.stream().map(UUID::fromString).toList())));
+                new TreeSet<>(members.stream().map(UUID::fromString).toList()),
+                coordinator));
     }
 }

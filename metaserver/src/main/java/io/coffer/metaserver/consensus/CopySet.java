@@ -318,9 +318,11 @@ public final class CopySet implements Closeable {
         }
         written.forEach((directory, record) -> {
             try {
-                // Read without the lock, because its disk may hang.
+                // Read without the lock, because its disk may hang. The announcement of a failed change is no damage.
                 if (directory.files.exists(CopyRecord.FILE)
-                        && !CopyRecord.readIntact(directory.files).equals(Optional.of(record))) {
+                        && !CopyRecord.readIntact(directory.files)
+                                .map(found -> new CopyRecord(found.directory(), found.generation(), found.members()))
+                                .equals(Optional.of(record))) {
                     synchronized (this) {
                         membership.rewrite(directory, record);
                     }

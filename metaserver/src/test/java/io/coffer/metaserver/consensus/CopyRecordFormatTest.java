@@ -33,6 +33,15 @@ final class CopyRecordFormatTest {
     }
 
     @Test
+    void anAnnouncementHasTheFormOfFurtherMembers() {
+        CopyRecord record = new CopyRecord(TWO, 17, new TreeSet<>(List.of(ONE, TWO)), ONE);
+        assertThat(record.encode())
+                .startsWith(TEXT.strip() + " ffffffff-ffff-ffff-ffff-ffffffffffff " + ONE
+                        + " ffffffff-ffff-ffff-ffff-0000");
+        assertThat(CopyRecord.decode(record.encode())).contains(record);
+    }
+
+    @Test
     void anythingElseIsRefused() {
         for (String text : List.of("", TEXT + "more\n", TEXT.replace(": 1\n", ": 2\n"), TEXT.replace("17", "x"))) {
             assertThat(CopyRecord.decode(text)).isEmpty();
