@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the members of metadata groups to move, from the cluster map and the free space of the metaservers. The goals are, in this order:
  * empty draining metaservers, the shares of the sites, wide failure domains, and even loads. No move harms an earlier goal, and a move for the
- * last one lowers the sum of the squared loads, so the moves end.
+ * last one lowers the sum of the squared loads, so the moves end. It must also even out the bytes and the requests when each is taken by itself,
+ * because a new metaserver would otherwise make up for its few bytes with all the busy groups.
  *
  * <p>A metaserver takes part in one move at a time, unless it is being drained, so the rate of moves grows with the cluster. An instance plans
  * one round, and each of its choices counts in the later ones. Used by one thread.
@@ -75,6 +76,9 @@ public final class GroupMoves {
         /** The weights of all its groups, once the present moves are complete. */
         double load;
 
+        /** The part of the load that is due to requests. */
+        double traffic;
+
         int moves;
 
         Server(Node node, long room, int[] domains) {
@@ -83,23 +87,38 @@ public final class GroupMoves {
             this.domains = domains;
         }
 
+        /** @param sign 1 if it gets the group, -1 if it loses it */
+        void count(Group group, int sign) {
+            load += sign * group.weight();
+            traffic += sign * group.traffic();
+        }
+
         boolean hasRoomFor(Group group) {
             return !node.isInMaintenance()
                     && room / ROOM_FACTOR > group.entry().load().bytes();
         }
     }
 
-    /** @param weight the group's share of all bytes plus its share of all requests */
-    private record Group(MetadataGroup entry, List<Server> members, double weight) {}
+    /**
+     * @param size the group's share of all bytes
+     * @param traffic its share of all requests
+     */
+    private record Group(MetadataGroup entry, List<Server> members, double size, double traffic) {
+        double weight() {
+            return size + traffic;
+        }
+    }
 
     private record Candidate(Group group, Server from, Server to) {
         MetadataGroup planned() {
             return group.entry().withMove(new Move(from.node.id(), to.node.id()));
         }
 
-        /** Half of the fall in the sum of the squared loads. */
+        /** Half of the fall in the sum of the squared shares of bytes and of requests. */
         double gain() {
-            return group.weight() * (from.load - to.load - group.weight());
+            double busier = from.traffic - to.traffic;
+            double larger = from.load - to.load - busier;
+            return group.size() * (larger - group.size()) + group.traffic() * (busier - group.traffic());
         }
 
         /** The change in the number of members that share a failure domain with the moving one. */
@@ -163,7 +182,7 @@ public final class GroupMoves {
         Move move = entry.move();
         boolean mayMove = move == null && entry.members().size() >= GroupSize.FOR_ONE_LOSS;
         for (Server member : group.members()) {
-            member.load += group.weight();
+            member.count(group, 1);
             if (mayMove) {
                 member.groups.add(group);
             }
@@ -171,8 +190,8 @@ public final class GroupMoves {
         if (mayMove) {
             movable.add(group);
         } else if (move != null) {
-            occupy(servers.get(move.from()), -group.weight());
-            occupy(servers.get(move.to()), group.weight());
+            occupy(servers.get(move.from()), group, -1);
+            occupy(servers.get(move.to()), group, 1);
         }
     }
 
@@ -184,7 +203,7 @@ public final class GroupMoves {
                 members.add(member);
             }
         }
-        return new Group(entry, members, bytes(entry) / allBytes + requests(entry) / allRequests);
+        return new Group(entry, members, bytes(entry) / allBytes, requests(entry) / allRequests);
     }
 
     /** Whether a node may get new members of groups. */
@@ -230,7 +249,7 @@ public final class GroupMoves {
         Group group = resolve(entry);
         Optional<Server> chosen =
                 targets().filter(to -> !group.members().contains(to)).min(bestFirst(group, null));
-        chosen.ifPresent(to -> occupy(to, group.weight()));
+        chosen.ifPresent(to -> occupy(to, group, 1));
         return chosen.map(to -> to.node.id());
     }
 
@@ -343,8 +362,8 @@ public final class GroupMoves {
                         .flatMap(group -> rack.stream()
                                 .takeWhile(to -> to.load + group.weight() < limit)
                                 .map(to -> new Candidate(group, from, to))
-                                .filter(Candidate::fits)
-                                .findFirst()
+                                .filter(move -> move.gain() > 0 && move.fits())
+                                .max(Comparator.comparingDouble(Candidate::gain))
                                 .stream()));
     }
 
@@ -366,13 +385,13 @@ public final class GroupMoves {
 
     private void begin(Candidate move) {
         planned.put(move.group().entry().id(), move.planned());
-        occupy(move.from(), -move.group().weight());
-        occupy(move.to(), move.group().weight());
+        occupy(move.from(), move.group(), -1);
+        occupy(move.to(), move.group(), 1);
     }
 
-    private void occupy(@Nullable Server server, double weight) {
+    private void occupy(@Nullable Server server, Group group, int sign) {
         if (server != null) {
-            server.load += weight;
+            server.count(group, sign);
             server.moves++;
             idleInRackOf(server).remove(server);
         }

@@ -268,6 +268,21 @@ final class GroupPlanTest {
                         .isLessThanOrEqualTo(3));
     }
 
+    @Test
+    void aNewMetaserverDoesNotMakeUpForItsFewBytesWithBusyGroups() {
+        metaserversIn(Collections.nCopies(41, "s").toArray(String[]::new));
+        for (int i = 1; i <= 816; i++) {
+            int first = i > 800 ? 0 : i % 40;
+            GroupLoad load = i > 800 ? new GroupLoad(0, 6000) : new GroupLoad(14L << 30, 0);
+            group(i, first, (first + 1) % 40, (first + 2) % 40);
+            groups.compute(new GroupId(i), (_, group) -> group.withLoad(load));
+        }
+        settle(0);
+        assertThat(groups.values().stream()
+                        .filter(group -> group.uses(id(40)) && group.load().requestsPerSecond() > 0))
+                .hasSizeLessThanOrEqualTo(4);
+    }
+
     private void metaserversIn(String... sites) {
         for (String site : sites) {
             int number = nodes.size();
