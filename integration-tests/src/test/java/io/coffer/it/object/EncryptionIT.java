@@ -335,6 +335,24 @@ class EncryptionIT {
         }
     }
 
+    /** A copy that shared the bytes would keep the ETag of the composition. */
+    @Test
+    void aCopyRewritesAScatteredSourceUnderSseS3() throws Exception {
+        put("source", "abc", METHOD, "AES256");
+        assertThat(compose("k", 1000, "AES256").status()).isEqualTo(200);
+        byte[] expected = "abc".repeat(1000).getBytes(StandardCharsets.UTF_8);
+        assertThat(store.request("HEAD", "/" + bucket + "/k").send().header("etag"))
+                .isNotEqualTo(md5(expected));
+
+        RawResponse copy = store.request("PUT", "/" + bucket + "/copy")
+                .header("x-amz-copy-source", bucket + "/k")
+                .send();
+
+        assertThat(copy.element("ETag")).isEqualTo(md5(expected));
+        assertThat(copy.header(METHOD)).isEqualTo("AES256");
+        assertThat(get("copy")).isEqualTo(expected);
+    }
+
     /** A copy rewrites an object of very many pieces, and encrypts it again. Only under a KMS key do short pieces stay apart. */
     @ParameterizedTest
     @CsvSource({"AES256, true", "aws:kms, false"})

@@ -79,7 +79,7 @@ class ArchivedBackupsIT {
             store.launch(CofferCommand.program());
             store.awaitReady(store.names());
             awaitEncryption(store);
-            store.allowEncryption();
+            store.expectEncryption();
             Migration.requireServing(store);
         }
     }

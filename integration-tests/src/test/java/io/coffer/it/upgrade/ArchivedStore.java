@@ -61,7 +61,7 @@ final class ArchivedStore implements AutoCloseable {
     private final List<Process> started = new ArrayList<>();
     private final Webhook webhook;
     private Duration clockError = Duration.ZERO;
-    private UnaryOperator<String> compared = UnaryOperator.identity();
+    private UnaryOperator<String> expected = UnaryOperator.identity();
 
     /** @param scratch gets the hosts file and the logs */
     ArchivedStore(Path directory, Path scratch) throws IOException {
@@ -283,17 +283,17 @@ final class ArchivedStore implements AutoCloseable {
         return lines;
     }
 
-    /** From now on, objects that the archived release stored as plaintext may answer with SSE-S3. */
-    void allowEncryption() {
-        compared = OneOfEach::withoutSseS3;
+    /** From now on, objects that the archived release stored as plaintext must answer with SSE-S3. */
+    void expectEncryption() {
+        expected = OneOfEach::encrypted;
     }
 
     /** Requires the answers that the archived release gave. */
     void requireAnswers(Store client) throws IOException {
         for (String name : words("answers")) {
-            assertThat(OneOfEach.answers(client, name).stream().map(compared))
+            assertThat(OneOfEach.answers(client, name))
                     .containsExactlyElementsOf(Files.readAllLines(directory.resolve(name + ".answers")).stream()
-                            .map(compared)
+                            .map(expected)
                             .toList());
         }
     }

@@ -113,9 +113,14 @@ final class OneOfEach {
                 && !answer.contains("SSECustomerAlgorithm=");
     }
 
-    /** An answer without the one thing that the end of an upgrade adds to it. */
-    static String withoutSseS3(String answer) {
-        return answer.replace(", ServerSideEncryption=AES256", "");
+    /**
+     * The answer that is due once the end of an upgrade has encrypted everything. Only that about a plaintext object changes: it gains SSE-S3, which the
+     * SDK prints before the user metadata.
+     */
+    static String encrypted(String answer) {
+        return isOfPlaintext(answer)
+                ? answer.replace(", Metadata=", ", ServerSideEncryption=AES256, Metadata=")
+                : answer;
     }
 
     private static OneOfEach write(OneOfEach made) {

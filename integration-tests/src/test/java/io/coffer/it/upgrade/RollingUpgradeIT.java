@@ -105,6 +105,8 @@ class RollingUpgradeIT {
                 try (WriteOnceLoad load = new WriteOnceLoad(balancer.address(), "write-once", new Random())) {
                     Walk walk = new Walk(cluster, balancer, history, load);
                     walk.thereAndBackAndThere(earlier, current);
+                    written.forEach(
+                            (made, expected) -> assertThat(made.read(stores)).isEqualTo(expected));
                     walk.finish();
                     history.stop();
                     load.stop();
@@ -117,8 +119,7 @@ class RollingUpgradeIT {
                 history.stop();
             }
             history.judge(() -> cluster.adminStatus(0));
-            written.forEach((made, expected) ->
-                    assertThat(withoutSseS3(made.read(stores))).isEqualTo(withoutSseS3(expected)));
+            written.forEach(this::requireAnswers);
             for (DataKind kind : KINDS) {
                 kind.check(stores.getLast(), facts);
             }
@@ -254,10 +255,11 @@ class RollingUpgradeIT {
         }
     }
 
-    /** The end of the upgrade starts the encryption of all objects. */
-    private static List<String> withoutSseS3(Map<String, String> answers) {
-        return answers.entrySet().stream()
-                .map(answer -> OneOfEach.withoutSseS3(answer.toString()))
-                .toList();
+    /** The end of the upgrade starts the encryption of all objects, which may or may not have reached each one. */
+    private void requireAnswers(OneOfEach made, Map<String, String> before) {
+        Map<String, String> now = made.read(stores);
+        assertThat(now.keySet()).isEqualTo(before.keySet());
+        before.forEach((subject, answer) ->
+                assertThat(now.get(subject)).as(subject).isIn(answer, OneOfEach.encrypted(answer)));
     }
 }

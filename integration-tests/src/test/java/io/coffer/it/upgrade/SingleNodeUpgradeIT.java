@@ -77,9 +77,9 @@ class SingleNodeUpgradeIT {
                         == ServerSideEncryption.AES256);
                 List<String> after = patiently.until(
                         () -> answers(client, names), all -> all.stream().noneMatch(OneOfEach::isOfPlaintext));
-                assertThat(after.stream().map(OneOfEach::withoutSseS3))
+                assertThat(after)
                         .containsExactlyElementsOf(
-                                before.stream().map(OneOfEach::withoutSseS3).toList());
+                                before.stream().map(OneOfEach::encrypted).toList());
                 byte[] read = client.s3()
                         .getObjectAsBytes(get -> get.bucket("extent").key("longest"))
                         .asByteArrayUnsafe();
