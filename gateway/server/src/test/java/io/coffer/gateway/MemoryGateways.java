@@ -84,6 +84,9 @@ public final class MemoryGateways implements AutoCloseable {
     /** The addresses to which the gateways that are made from now on may connect. */
     public Outbound outbound = Outbound.DEFAULT;
 
+    /** The settings of the gateways that are made from now on. */
+    public S3Settings s3 = S3Settings.DEFAULT;
+
     /** The gateway that gets the requests. */
     public Gateway gateway;
 
@@ -104,7 +107,7 @@ public final class MemoryGateways implements AutoCloseable {
 
         return new Gateway(
                 new Gateway.Settings(
-                        S3Settings.DEFAULT,
+                        s3,
                         signatures,
                         new ObjectWriter.Settings(INLINE_LIMIT, 1 << 20, "replica-1"),
                         Gateway.Encryption.DEFAULT,

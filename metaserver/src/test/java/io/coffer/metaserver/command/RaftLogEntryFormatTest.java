@@ -549,6 +549,12 @@ class RaftLogEntryFormatTest {
     }
 
     @Test
+    void theAnnouncedIdOfAPutHasItsField() {
+        var put = CommandMessages.PutObject.newBuilder().setVersionId("id").build();
+        assertThat(HEX.formatHex(put.toByteArray())).isEqualTo("62026964");
+    }
+
+    @Test
     void commandsKeepTheirNumbers() {
         assertThat(CommandMessages.Command.getDescriptor().getFields().stream()
                         .map(field -> field.getNumber() + " " + field.getName())

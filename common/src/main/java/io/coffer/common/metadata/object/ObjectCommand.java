@@ -26,6 +26,7 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
      * @param versioning the bucket's versioning as the gateway read it; a partition that has its own settings uses
      *     those
      * @param dateMillis the date of the version that a rollback copies; 0 for the present
+     * @param versionId an id in the form of another store's that the client has been told already; empty for none. It needs version 9 of the cluster
      */
     record PutObject(
             PartitionRef partition,
@@ -38,7 +39,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
             Payload payload,
             WriteCondition condition,
             Versioning versioning,
-            long dateMillis)
+            long dateMillis,
+            String versionId)
             implements ObjectCommand<PutReply> {
         public PutObject(
                 PartitionRef partition,
@@ -51,7 +53,7 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                 Payload payload,
                 WriteCondition condition,
                 Versioning versioning) {
-            this(partition, key, owner, etag, size, checksum, attributes, payload, condition, versioning, 0);
+            this(partition, key, owner, etag, size, checksum, attributes, payload, condition, versioning, 0, "");
         }
 
         @Override
@@ -66,7 +68,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     .setPayload(payload.toMessage())
                     .setCondition(condition.toMessage())
                     .setVersioning(versioning.toMessage())
-                    .setDateMillis(dateMillis);
+                    .setDateMillis(dateMillis)
+                    .setVersionId(versionId);
             if (checksum != null) {
                 m.setChecksum(checksum.toMessage());
             }
@@ -85,7 +88,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     Payload.fromMessage(m.getPayload()),
                     WriteCondition.fromMessage(m.getCondition()),
                     Versioning.fromMessage(m.getVersioning()),
-                    m.getDateMillis());
+                    m.getDateMillis(),
+                    m.getVersionId());
         }
     }
 

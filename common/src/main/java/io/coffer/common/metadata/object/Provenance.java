@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a version that replication, adoption and rollbacks keep. It is {@link #NONE} in buckets that use none of them.
  *
  * @param arrivedMillis the time at which it came from another store; 0 if it was made here, unless {@link #withArrival} has set it
- * @param foreignId its id in a store with other ids, or the name of its entry in an adopted store; empty for none
+ * @param foreignId its id in a store with other ids, the id that a slow copy has announced, or the name of its entry in an adopted store; empty for none
  * @param absent whether its bytes are still in the store that its bucket adopts
  * @param revision the number of changes that clients of this cluster, or a MinIO, have made to its tags, lock and ACL, and of those that this cluster passes on
  * @param restoration null unless a rollback has restored it with its date
@@ -112,6 +112,11 @@ public record Provenance(
 
     public static Provenance of(Source source, String foreignId) {
         return new Provenance(source, 0, foreignId, false, 0, Stamps.NONE, List.of(), null, 0, 0);
+    }
+
+    public Provenance withForeignId(String id) {
+        return new Provenance(
+                source, arrivedMillis, id, absent, revision, stamps, receipts, restoration, datedMillis, alteredMicros);
     }
 
     /** The id of a version with this provenance. */

@@ -175,7 +175,7 @@ public final class KeyVersions {
                         : marker);
     }
 
-    /** Puts a version from another store into its place. Its sequence is free, and it is a null version only if the key has no other. */
+    /** Puts a version from another store, or with such an id, into its place. Its sequence is free, and it is a null version only if the key has no other. */
     void insert(StoredVersion version) throws RefusedException {
         ObjectChange.Kind kind = version.deleteMarker() ? ObjectChange.Kind.MARKER_ADDED : ObjectChange.Kind.OBJECT_PUT;
         StoredVersion newest = newest();

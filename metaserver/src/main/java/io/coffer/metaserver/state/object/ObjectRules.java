@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.object;
 
+import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -12,6 +13,7 @@ import io.coffer.common.metadata.object.Provenance;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.Restoration;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
@@ -76,6 +78,11 @@ public final class ObjectRules {
         checkChecksum(c.checksum());
         LockRules.requirePossible(scope, c.attributes().lock());
         KeyVersions versions = new KeyVersions(scope, c.key());
+        if (!c.versionId().isEmpty()
+                && (!VersionId.isForeign(c.versionId())
+                        || versions.find(new VersionSelector.Foreign(c.versionId())) != null)) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a new version id: " + c.versionId());
+        }
         Conditions.check(c.condition(), versions.current());
         Conditions.checkKept(c.condition(), c.attributes(), versions.current());
         return versions;
@@ -83,9 +90,11 @@ public final class ObjectRules {
 
     static Reply add(PartitionScope scope, PutObject c, KeyVersions versions, Content content, int parts)
             throws RefusedException {
+        // The client has been told of a version with an id, even if versioning was suspended meanwhile.
+        boolean announced = !c.versionId().isEmpty();
         StoredVersion version = versions.dated(new StoredVersion(
                 versions.nextSequence(),
-                scope.versioning(c.versioning()) != Versioning.ENABLED,
+                !announced && scope.versioning(c.versioning()) != Versioning.ENABLED,
                 false,
                 c.owner(),
                 c.etag(),
@@ -98,7 +107,12 @@ public final class ObjectRules {
             version = version.withProvenance(
                     Provenance.NONE.restored(new Restoration(version.sequence(), c.dateMillis(), false, false)));
         }
-        versions.add(version, ObjectChange.Kind.OBJECT_PUT);
+        if (announced) {
+            version = version.withProvenance(version.provenance().withForeignId(c.versionId()));
+            versions.insert(version);
+        } else {
+            versions.add(version, ObjectChange.Kind.OBJECT_PUT);
+        }
         versions.nameHeir(c.key(), version.id());
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
     }

@@ -355,7 +355,8 @@ final class ExactRollbackTest {
                         new Payload.Inline(ByteBuffer.allocate(0)),
                         WriteCondition.NONE,
                         ANY,
-                        5));
+                        5,
+                        ""));
 
         assertThat(Stream.of(
                                 group.rows("requests").stream()

@@ -5,6 +5,8 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.ResponseSink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,8 +66,14 @@ public record S3Response(
          * An XML document whose making takes long (CompleteMultipartUpload, CopyObject): the head goes out with 200 and white
          * space at intervals, unless the document is there within the first interval; an error is then sent as a document,
          * and a response without a body as an empty element.
+         *
+         * @param early gives further headers for a head that precedes the document; empty to delay the head by another interval
          */
-        record Slow(SlowDocument document) implements Content {}
+        record Slow(SlowDocument document, Supplier<Optional<Headers>> early) implements Content {
+            public Slow(SlowDocument document) {
+                this(document, () -> Optional.of(Headers.EMPTY));
+            }
+        }
     }
 
     /**

@@ -29,11 +29,12 @@ final class Attribution {
                 agent.substring(0, Math.min(agent.length(), MAX_AGENT_CHARS)));
         String accessKey = actor(request.identity());
         S3Response response = RequestOrigin.during(origin, accessKey, () -> operation.handle(request));
-        return response.content() instanceof S3Response.Content.Slow(S3Response.SlowDocument document)
+        return response.content() instanceof S3Response.Content.Slow(var document, var early)
                 ? new S3Response(
                         response.status(),
                         response.headers(),
-                        new S3Response.Content.Slow(() -> RequestOrigin.during(origin, accessKey, document::make)),
+                        new S3Response.Content.Slow(
+                                () -> RequestOrigin.during(origin, accessKey, document::make), early),
                         response.refusedPart())
                 : response;
     }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -70,8 +71,8 @@ final class Responder {
                 }
                 return new Sent(status, Math.max(0, length));
             }
-            case Content.Slow(S3Response.SlowDocument document) -> {
-                return sendSlow(exchange, response, document, facts);
+            case Content.Slow slow -> {
+                return sendSlow(exchange, response, slow, facts);
             }
         }
     }
@@ -93,13 +94,13 @@ final class Responder {
      * Runs the work on another thread, while the request's thread sends white space to keep the client waiting. It
      * waits for the work even if the client is gone, because unfinished work must keep its request slot.
      */
-    private Sent sendSlow(Exchange exchange, S3Response response, S3Response.SlowDocument document, RequestFacts facts)
+    private Sent sendSlow(Exchange exchange, S3Response response, Content.Slow slow, RequestFacts facts)
             throws IOException {
         CompletableFuture<S3Response> work = new CompletableFuture<>();
         Work caller = Work.current();
         Thread worker = Thread.ofVirtual().start(() -> {
             try (Work.Scope scope = caller.enter()) {
-                work.complete(document.make());
+                work.complete(slow.document().make());
             } catch (Exception e) {
                 work.complete(ErrorAnswers.of(e, facts));
             } catch (Error e) {
@@ -108,11 +109,19 @@ final class Responder {
             }
         });
         try {
-            S3Response early = await(work);
-            if (early != null) {
-                return send(exchange, early, facts);
+            Optional<Headers> early = Optional.empty();
+            while (early.isEmpty()) {
+                S3Response whole = await(work);
+                if (whole != null) {
+                    return send(exchange, whole, facts);
+                }
+                early = slow.early().get();
             }
-            try (ResponseSink sink = exchange.begin(head(response, facts, true), -1)) {
+            Headers.Builder known = new Headers.Builder();
+            known.addAll(response.headers());
+            known.addAll(early.get());
+            try (ResponseSink sink =
+                    exchange.begin(head(new S3Response(response.status(), known.build(), slow), facts, true), -1)) {
                 sink.write(ByteBuffer.wrap(PROLOGUE));
                 sink.flush();
                 S3Response late = await(work);

@@ -231,7 +231,8 @@ final class Copies {
                         payload,
                         new WriteCondition(List.of(), List.of("*")),
                         target.versioning(),
-                        withDate ? version.modifiedMillis() : 0);
+                        withDate ? version.modifiedMillis() : 0,
+                        "");
         if (shares) {
             Payload shared =
                     new Payload.Shared(MetadataService.ref(from, source), key, version.version(), 0, version.size());

@@ -182,6 +182,11 @@ public final class MultipartUploads {
         }
     }
 
+    /** Whether {@link #complete} reads the parts, which may take long. Otherwise it only changes metadata. */
+    public boolean readsParts(Completion completion) throws RequestException {
+        return ingest.names.applyTo(completion.bucket(), completion.key());
+    }
+
     /** Makes an object of the named parts, which stay where they are. A repetition gives the same result as long as the object exists. */
     public CompleteReply complete(Completion completion) throws RequestException {
         lookup.learn(completion.bucket(), completion.key());

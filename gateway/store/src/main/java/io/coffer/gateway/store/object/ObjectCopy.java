@@ -3,6 +3,7 @@ package io.coffer.gateway.store.object;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.gateway.store.payload.DataKeys;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,11 @@ public record ObjectCopy(
         @Nullable DataKeys sourceKeys,
         NewObject target,
         @Nullable ChecksumAlgorithm algorithm) {
+    /** See {@link NewObject#versionId}. */
+    public ObjectCopy withVersionId(Supplier<String> id) {
+        return new ObjectCopy(source, sourceKeys, target.with(target.encryption(), id), algorithm);
+    }
+
     CopyEncryption encryption() {
         return new CopyEncryption(target.encryption(), sourceKeys);
     }
@@ -29,14 +35,7 @@ public record ObjectCopy(
                 || !target.encryption().isImplied()) {
             return this;
         }
-        NewObject plain = new NewObject(
-                target.bucket(),
-                target.key(),
-                target.owner(),
-                target.attributes(),
-                target.encryption().undeclared(),
-                target.condition(),
-                target.switches());
+        NewObject plain = target.with(target.encryption().undeclared(), target.versionId());
         return new ObjectCopy(source, sourceKeys, plain, algorithm);
     }
 

@@ -1,8 +1,10 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
@@ -283,6 +285,12 @@ public final class ObjectService {
             ingest.checkEarly(copy.target(), 0);
         }
         return copied;
+    }
+
+    /** Whether a new version in the bucket can get a {@link NewObject#versionId}. */
+    public boolean takesVersionId(Bucket bucket) throws RequestException {
+        return metadata.newest(bucket).versioning() == Versioning.ENABLED
+                && metadata.hasReached(KnownVersions.RELEASE_0_6);
     }
 
     /** Copies a version, sharing its bytes where possible. */

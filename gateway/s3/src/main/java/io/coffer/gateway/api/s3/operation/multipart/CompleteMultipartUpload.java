@@ -37,7 +37,7 @@ import java.io.IOException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes an object of an upload's parts. This may take a while, during which the response is kept alive with white space. */
+/** Makes an object of an upload's parts. If they must be verified first, the response is kept alive with white space. */
 public final class CompleteMultipartUpload implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "CompleteMultipartUpload",
@@ -96,6 +96,10 @@ public final class CompleteMultipartUpload implements Operation {
                 expectedSize,
                 condition,
                 request.notes().fileTime());
+        if (!objects.uploads().readsParts(completion)) {
+            // The response waits for the commit like that of a PUT, so it has the version id.
+            return complete(request, completion);
+        }
         Headers.Builder known = new Headers.Builder();
         if (upload != null) {
             EncryptionHeaders.write(upload.attributes().encryption(), known);

@@ -14,6 +14,7 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.PartNumbers;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.SlowCopy;
 import io.coffer.gateway.api.s3.operation.XmlStyles;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -78,8 +79,23 @@ public final class UploadPartCopy implements Operation {
         return objects.uploads()
                 .sharePart(plan, planner)
                 .map(copied -> response(request, copied))
-                .orElseGet(() -> S3Response.slow(
-                        () -> response(request, objects.uploads().copyPart(plan, planner))));
+                .orElseGet(() -> slowly(request, plan, planner));
+    }
+
+    private S3Response slowly(Request request, PartCopy plan, Replan<PartCopy> planner) {
+        SlowCopy slow = new SlowCopy(plan.range().source(), false);
+        Replan<PartCopy> restart = () -> {
+            PartCopy next = planner.again();
+            slow.restartFrom(next.range().source());
+            return next;
+        };
+        Headers.Builder known = new Headers.Builder();
+        plan.target().encryption().write(known);
+        return new S3Response(
+                200,
+                known.build(),
+                new S3Response.Content.Slow(
+                        () -> response(request, objects.uploads().copyPart(plan, restart)), slow::announce));
     }
 
     /** Finds and authorises the source, and chooses the encryption. */

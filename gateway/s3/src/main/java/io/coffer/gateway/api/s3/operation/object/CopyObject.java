@@ -17,6 +17,7 @@ import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.SlowCopy;
 import io.coffer.gateway.api.s3.operation.XmlStyles;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -112,8 +113,18 @@ public final class CopyObject implements Operation {
         // These headers are sent even if the copy takes so long that the response must begin first.
         Headers.Builder known = new Headers.Builder();
         plan.target().encryption().write(known);
+        SlowCopy slow = new SlowCopy(plan.source(), objects.takesVersionId(bucket));
+        Replan<ObjectCopy> restart = () -> {
+            ObjectCopy next = replan.again();
+            slow.restartFrom(next.source());
+            return next.withVersionId(slow::beginCommit);
+        };
         return new S3Response(
-                200, known.build(), new S3Response.Content.Slow(() -> response(request, objects.copy(plan, replan))));
+                200,
+                known.build(),
+                new S3Response.Content.Slow(
+                        () -> response(request, objects.copy(plan.withVersionId(slow::beginCommit), restart)),
+                        slow::announce));
     }
 
     /** The differences between the source and its copy that the request asks for. */
