@@ -89,9 +89,9 @@ public final class BoundedCache<K, V> {
         this.ticker = ticker;
     }
 
-    /** A cache of at most so many entries, which all have the same owner. */
-    public static <K, V> BoundedCache<K, V> ofEntries(int maxEntries) {
-        return new BoundedCache<>(maxEntries, _ -> 1, _ -> "", Ticker.SYSTEM);
+    /** A cache whose entries all have the same size and the same owner. */
+    public static <K, V> BoundedCache<K, V> of(long maxBytes, int bytesOfEntry) {
+        return new BoundedCache<>(maxBytes, _ -> bytesOfEntry, _ -> "", Ticker.SYSTEM);
     }
 
     public @Nullable V get(K key) {

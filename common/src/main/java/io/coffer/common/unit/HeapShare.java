@@ -1,7 +1,9 @@
 package io.coffer.common.unit;
 
+import java.util.Arrays;
+
 /**
- * The division of the heap. Every pool, cache and table that can grow to megabytes takes its limit from here. Together they leave an eighth of
+ * The division of the heap. Every pool, cache and table that can grow to megabytes takes its limit from here. Together they leave a tenth of
  * any heap, also in a process with all roles, for small allocations and the collector.
  *
  * <p>Each share states its size in MiB for heaps of 170 MiB, 512 MiB, 2 GiB and 16 GiB, which the launcher gives to budgets of 512 MiB, 2 GiB, 16 GiB
@@ -19,7 +21,7 @@ public enum HeapShare {
     RAFT_SEGMENTS(16, 64, 128, 1024),
     MAP_CHANGES(1, 4, 16, 16),
     REMOTE_ANSWERS(8, 20, 64, 64),
-    TIER_BLOCKS(8, 24, 128, 512),
+    TIER_BLOCKS(8, 20, 128, 512),
     ACCESS_LOG(4, 12, 64, 64),
     INVENTORY_FILE(1, 4, 8, 8),
     SUPPORT_BUNDLE(2, 8, 32, 32),
@@ -32,8 +34,19 @@ public enum HeapShare {
     METASERVER_REPLIES(1, 2, 10, 10),
     INDEX_OF_MEMORY_CACHE(1, 4, 15, 15),
     INDEX_OF_DISK_CACHE(1, 7, 32, 32),
+    UNKNOWN_KEYS(0.25, 0.75, 3, 3),
+    SIGNING_KEYS(0.5, 2.75, 3, 3),
+    KEYS_OF_SIGNATURE_V2(0.125, 0.25, 2, 2),
+    KEYSTONE_LOGINS(0.5, 2, 8, 12),
+    WRONG_PASSWORDS(0.75, 3, 10, 12),
+    UNWRAPPED_KEYS(0.5, 1, 4, 64),
+    KNOWN_PARTITIONS(0.75, 2, 8, 128),
+    TIER_VERSIONS(0.25, 0.5, 2, 3),
+    EVENT_MARKS(0.25, 0.5, 2, 2),
+    TRACED_REQUESTS(0.5, 4, 4, 4),
+    LOCAL_CHUNK_PLACES(0.5, 4, 4, 4),
 
-    LOSS_SEARCH(1, 12, 48, 48),
+    LOSS_SEARCH(1, 8, 48, 48),
     RESCUE(1, 4, 20, 20),
     ARCHIVE_ORDERS(1, 6, 30, 30),
     PROVEN_EXTENTS(1, 2, 8, 8),
@@ -43,10 +56,12 @@ public enum HeapShare {
     private static final long[] HEAPS_MIB = {170, 512, 2048, 16384};
 
     @SuppressWarnings("ImmutableEnumChecker") // The array is never written.
-    private final long[] sizesMib;
+    private final long[] sizes;
 
-    HeapShare(long... sizesMib) {
-        this.sizesMib = sizesMib;
+    HeapShare(double... sizesMib) {
+        this.sizes = Arrays.stream(sizesMib)
+                .mapToLong(mib -> (long) (mib * (1 << 20)))
+                .toArray();
     }
 
     /** The size in the heap of this process. */
@@ -65,7 +80,7 @@ public enum HeapShare {
         while (heap > HEAPS_MIB[below + 1]) {
             below++;
         }
-        long growth = (sizesMib[below + 1] - sizesMib[below]) << 20;
-        return (sizesMib[below] << 20) + growth * (heap - HEAPS_MIB[below]) / (HEAPS_MIB[below + 1] - HEAPS_MIB[below]);
+        long growth = sizes[below + 1] - sizes[below];
+        return sizes[below] + growth * (heap - HEAPS_MIB[below]) / (HEAPS_MIB[below + 1] - HEAPS_MIB[below]);
     }
 }

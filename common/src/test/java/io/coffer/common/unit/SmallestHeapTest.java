@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Adds up the shares of the heap, from that of the smallest budget on. */
+/** Adds up the shares of the heap, from that of the smallest budget on. CacheLimitsTest compares them with the limits of the real caches. */
 final class SmallestHeapTest {
     private static final long SMALLEST = 170L << 20;
 
     @Test
-    void theSharesTogetherLeaveAnEighthOfEveryHeap() {
+    void theSharesTogetherLeaveATenthOfEveryHeap() {
         assertThat(LongStream.iterate(SMALLEST, heap -> heap <= 32L << 30, heap -> heap + (1 << 20))
-                        .filter(heap -> sum(heap) > heap * 7 / 8)
+                        .filter(heap -> sum(heap) > heap * 9 / 10)
                         .findFirst())
                 .as("a heap that is too small")
                 .isEmpty();

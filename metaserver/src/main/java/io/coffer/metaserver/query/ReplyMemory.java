@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplyMemory {
     /** One is below a kilobyte. */
-    static final int MAX_REPLIES = HeapShare.METASERVER_REPLIES.entries(1 << 10);
+    static final int REPLY_BYTES = 1 << 10;
 
     private record Remembered(Reply reply, long revision) {}
 
-    private final BoundedCache<Query<?>, Remembered> replies = BoundedCache.ofEntries(MAX_REPLIES);
+    private final BoundedCache<Query<?>, Remembered> replies =
+            BoundedCache.of(HeapShare.METASERVER_REPLIES.bytes(), REPLY_BYTES);
     private final AtomicLong revision = new AtomicLong();
 
     void startChange() {

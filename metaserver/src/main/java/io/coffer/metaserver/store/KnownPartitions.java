@@ -2,6 +2,7 @@ package io.coffer.metaserver.store;
 
 import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.id.PartitionId;
+import io.coffer.common.unit.HeapShare;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -10,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * look each up in the store takes a tenth of a small read's time. Thread-safe.
  */
 final class KnownPartitions {
-    /** One is below a kilobyte. */
-    private static final int MAX_KNOWN = 10_000;
+    /** The rows of all instances, so that all groups share one bound. One is below a kilobyte. */
+    private static final BoundedCache<Slot, Object> ROWS = BoundedCache.of(HeapShare.KNOWN_PARTITIONS.bytes(), 1 << 10);
 
-    private final BoundedCache<PartitionId, Object> rows = BoundedCache.ofEntries(MAX_KNOWN);
+    private record Slot(KnownPartitions owner, PartitionId id) {}
 
     /**
      * The row of a partition; null when there is none.
@@ -21,14 +22,15 @@ final class KnownPartitions {
      * @param read looks it up in a state that these rows are of
      */
     <V> @Nullable V get(PartitionId id, Function<PartitionId, @Nullable V> read) {
+        Slot slot = new Slot(this, id);
         @SuppressWarnings("unchecked") // The family has one table, so all rows have one type.
-        V known = (V) rows.get(id);
+        V known = (V) ROWS.get(slot);
         if (known != null) {
             return known;
         }
         V row = read.apply(id);
         if (row != null) {
-            rows.put(id, row);
+            ROWS.put(slot, row);
         }
         return row;
     }

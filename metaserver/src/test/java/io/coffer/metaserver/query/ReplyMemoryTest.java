@@ -8,6 +8,7 @@ import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
 import io.coffer.common.suite.Suite;
+import io.coffer.common.unit.HeapShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -87,14 +88,15 @@ class ReplyMemoryTest {
 
     @Test
     void whatIsKnownIsBounded() {
-        for (int i = 0; i <= ReplyMemory.MAX_REPLIES; i++) {
+        int most = HeapShare.METASERVER_REPLIES.entries(ReplyMemory.REPLY_BYTES);
+        for (int i = 0; i <= most; i++) {
             memory.put(new BucketQuery.GetBucket("b" + i), OLD, memory.revision());
         }
-        long kept = IntStream.rangeClosed(0, ReplyMemory.MAX_REPLIES)
+        long kept = IntStream.rangeClosed(0, most)
                 .filter(i -> memory.get(new BucketQuery.GetBucket("b" + i), memory.revision()) != null)
                 .count();
-        assertThat(kept).isEqualTo(ReplyMemory.MAX_REPLIES);
-        assertThat(memory.get(new BucketQuery.GetBucket("b" + ReplyMemory.MAX_REPLIES), memory.revision()))
+        assertThat(kept).isEqualTo(most);
+        assertThat(memory.get(new BucketQuery.GetBucket("b" + most), memory.revision()))
                 .isSameAs(OLD);
     }
 

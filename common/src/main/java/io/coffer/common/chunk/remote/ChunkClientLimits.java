@@ -1,5 +1,6 @@
 package io.coffer.common.chunk.remote;
 
+import io.coffer.common.unit.HeapShare;
 import io.coffer.common.unit.MemoryBudget;
 import java.time.Duration;
 
@@ -48,8 +49,8 @@ final class ChunkClientLimits {
      */
     static final Duration IDLE_LOCAL_FILE = Duration.ofSeconds(5);
 
-    /** The most cached chunk locations for one dataserver on this host; each takes at most 4 KiB. */
-    static final int MAX_LOCAL_PLACES = 4096;
+    /** The most cached chunk locations for one dataserver on this host; that of a chunk of 16 MiB takes a kilobyte. */
+    static final int MAX_LOCAL_PLACES = HeapShare.LOCAL_CHUNK_PLACES.entries(1 << 10);
 
     /** The pause before a dataserver's files are tried again after they could not be opened. */
     static final Duration LOCAL_RETRY = Duration.ofMinutes(1);

@@ -1,6 +1,7 @@
 package io.coffer.gateway.core.cache;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.unit.HeapShare;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.ToIntBiFunction;
@@ -10,16 +11,25 @@ import java.util.function.ToIntBiFunction;
  * count of failed logins. A function that is given to {@code compute} or its relatives holds a lock, and must not block.
  */
 public final class Caches {
-    /** The entries of one bucket in all these caches together. */
-    private static final int BYTES_PER_BUCKET = 1536;
+    /** The number of caches that divide {@link HeapShare#BUCKETS} among them. */
+    private static final int BUCKET_CACHES = 6;
+
+    /** The average over those caches. */
+    private static final int BYTES_PER_BUCKET = 256;
 
     private Caches() {}
 
-    /** The capacity of a cache with a small entry for each bucket or account in use. A heap of 2 GiB gives more than 100,000. */
-    public static int bucketCapacity() {
-        return HeapShare.BUCKETS.entries(BYTES_PER_BUCKET);
+    /** A cache with a small entry for each bucket or account in use. A heap of 2 GiB gives room for more than 100,000. */
+    public static <K, V> BoundedCache<K, V> ofBuckets() {
+        return BoundedCache.of(HeapShare.BUCKETS.bytes() / BUCKET_CACHES, BYTES_PER_BUCKET);
     }
 
+    /** @param maxBytes a {@link HeapShare}, or a part of one */
+    public static <K, V> ConcurrentMap<K, V> of(long maxBytes, int bytesOfEntry) {
+        return ofBytes(maxBytes, (_, _) -> bytesOfEntry);
+    }
+
+    /** A cache of at most a thousand small entries, which needs no share of the heap. */
     public static <K, V> ConcurrentMap<K, V> ofEntries(int maxEntries) {
         return Caffeine.newBuilder()
                 .executor(Runnable::run)

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.event;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.change.ChangeCursor;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.store.change.Turn;
 import java.util.Map;
@@ -13,9 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * messages of the others. A lost mark costs only that repetition. Thread-safe.
  */
 final class LaneMarks {
-    private static final int MAX_LOGS = 4096;
 
-    private final Map<Log, Kept> kept = Caches.ofEntries(MAX_LOGS);
+    private final Map<Log, Kept> kept = Caches.of(HeapShare.EVENT_MARKS.bytes(), 500);
 
     /** The last entry that a lane has delivered. */
     record Mark(long number, long tick) {

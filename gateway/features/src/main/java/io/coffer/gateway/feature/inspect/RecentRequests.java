@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.inspect;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.Redaction;
@@ -25,8 +26,8 @@ public final class RecentRequests {
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long NANOS_PER_BYTE = 100;
-    /** A trace that polls twice a second misses nothing up to 8,000 requests a second. */
-    static final int TRACED = 4096;
+    /** With 4,096, a trace that polls twice a second misses nothing up to 8,000 requests a second. */
+    static final int TRACED = HeapShare.TRACED_REQUESTS.entries(1 << 10);
 
     private static final int MAX_TARGET = 1100;
     private static final int MAX_WHY = 500;

@@ -12,12 +12,10 @@ import org.jspecify.annotations.Nullable;
  * cache: what it has forgotten is read again. Thread-safe.
  */
 final class ProvenExtents {
-    /** An entry takes some 400 bytes. */
-    private static final int MAX_ENTRIES = HeapShare.PROVEN_EXTENTS.entries(400);
 
     private record Key(long run, ExtentId extent) {}
 
-    private final Map<Key, ExtentHealth> verdicts = Caches.ofEntries(MAX_ENTRIES);
+    private final Map<Key, ExtentHealth> verdicts = Caches.of(HeapShare.PROVEN_EXTENTS.bytes(), 400);
 
     private final Object[] locks = Stream.generate(Object::new).limit(1024).toArray();
 

@@ -60,8 +60,10 @@ public final class ClusterCredentials implements CredentialSource {
     /** Nothing older is believed. */
     static final long MAX_AGE_MILLIS = 1500;
 
+    private static final int UNKNOWN_KEY_BYTES = 300;
+
     /** The most keys that are cached as unknown. They are kept separately, so that invalid keys cannot evict valid ones. */
-    static final int MAX_REMEMBERED = 10_000;
+    static final int MAX_REMEMBERED = HeapShare.UNKNOWN_KEYS.entries(UNKNOWN_KEY_BYTES);
 
     /** The memory for known keys and sessions, of which one with a short policy takes some 3 KiB. Beyond it, the tenant that holds most loses its oldest. */
     static final long MAX_BYTES = HeapShare.CREDENTIALS.bytes();
@@ -84,7 +86,7 @@ public final class ClusterCredentials implements CredentialSource {
     /** By access key, or by {@link Token}. Changed under {@link #changing}. */
     private final Map<Object, Entry> known = new ConcurrentHashMap<>();
 
-    private final Map<Object, Entry> unknown = Caches.ofEntries(MAX_REMEMBERED);
+    private final Map<Object, Entry> unknown = Caches.of(HeapShare.UNKNOWN_KEYS.bytes(), UNKNOWN_KEY_BYTES);
     private final ReentrantLock changing = new ReentrantLock();
     private final ReentrantLock watching = new ReentrantLock();
     private final AtomicLong watches = new AtomicLong();

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.cache.Caches;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -15,12 +16,13 @@ import org.jspecify.annotations.Nullable;
  * verified a signature, so that strangers can't fill the cache. Thread-safe.
  */
 final class SigningKeys {
-    /** Enough for every active access key of a busy gateway; about 700 bytes each. */
-    private static final int MAX_REMEMBERED = 4096;
 
     private static final byte[] PREFIX = "AWS4".getBytes(StandardCharsets.US_ASCII);
 
-    private final Map<CredentialScope, Entry> remembered = Caches.ofEntries(MAX_REMEMBERED);
+    /** The keys of all instances, which share one bound. */
+    private static final Map<Slot, Entry> REMEMBERED = Caches.of(HeapShare.SIGNING_KEYS.bytes(), 700);
+
+    private record Slot(SigningKeys owner, CredentialScope scope) {}
 
     private record Entry(Secret secret, HmacKey key) {}
 
@@ -46,12 +48,12 @@ final class SigningKeys {
     /** The remembered key, or null when there is none for this very secret. */
     @Nullable
     HmacKey find(CredentialScope scope, Secret secret) {
-        Entry entry = remembered.get(scope);
+        Entry entry = REMEMBERED.get(new Slot(this, scope));
         return entry != null && entry.secret.equals(secret) ? entry.key : null;
     }
 
     void remember(CredentialScope scope, Secret secret, HmacKey key) {
-        remembered.put(scope, new Entry(secret, key));
+        REMEMBERED.put(new Slot(this, scope), new Entry(secret, key));
     }
 
     static HmacKey derive(CredentialScope scope, Secret secret) {

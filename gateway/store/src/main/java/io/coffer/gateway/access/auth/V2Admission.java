@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.auth;
 
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.cache.Caches;
@@ -23,14 +24,21 @@ import org.slf4j.LoggerFactory;
  */
 final class V2Admission {
     private static final Logger LOG = LoggerFactory.getLogger(V2Admission.class);
-    private static final int MAX_NAMED_KEYS = 10_000;
     private static final int MAX_AGENT_CHARS = 400;
+
+    /** The keys of all instances, which share one bound. */
+    private static final Map<Slot, Long> NAMED_ON_DAY = Caches.of(HeapShare.KEYS_OF_SIGNATURE_V2.bytes(), 200);
+
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     private final SigV2 ceiling;
     private final KnownKeys keys;
     private final @Nullable SwitchSource switches;
-    private final Map<String, Long> namedOnDay = Caches.ofEntries(MAX_NAMED_KEYS);
+
+    /** Marks the slots of this instance, without keeping it alive. */
+    private final Object owner = new Object();
+
+    private record Slot(Object owner, String accessKey) {}
 
     /** @param switches null where the ceiling alone decides */
     V2Admission(SigV2 ceiling, KnownKeys keys, @Nullable SwitchSource switches) {
@@ -69,10 +77,11 @@ final class V2Admission {
     /** Names a key whose signature was verified. */
     void note(Identity.Signed signer, @Nullable String userAgent, long nowMillis) {
         Long day = nowMillis / DAY_MILLIS;
-        if (switches == null || day.equals(namedOnDay.get(signer.accessKey()))) {
+        Slot slot = new Slot(owner, signer.accessKey());
+        if (switches == null || day.equals(NAMED_ON_DAY.get(slot))) {
             return;
         }
-        namedOnDay.put(signer.accessKey(), day);
+        NAMED_ON_DAY.put(slot, day);
         LOG.info(
                 "access key {} of account {} uses Signature Version 2; its client is {}",
                 signer.accessKey(),

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.auth.Credential;
 import io.coffer.gateway.access.auth.CredentialSource;
 import io.coffer.gateway.access.auth.SessionTokens;
@@ -47,7 +48,6 @@ public final class KeystoneLogins implements Measured {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
     private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]{1,2048}");
-    private static final int MAX_REMEMBERED = 20_000;
 
     /** The kinds of roles, as they are stored with the authors of configurations. */
     private static final String MEMBER = "member";
@@ -138,7 +138,7 @@ public final class KeystoneLogins implements Measured {
         return new Cloud(
                 sources.settings().keystone(),
                 new KeystoneClient(sources, outbound, clock),
-                Caches.ofEntries(MAX_REMEMBERED),
+                Caches.of(HeapShare.KEYSTONE_LOGINS.bytes(), 600),
                 new Recent<>(clock));
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.federation;
 
+import io.coffer.common.unit.HeapShare;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +19,7 @@ final class WrongPasswords {
     static final Duration PAUSE = Duration.ofMinutes(5);
 
     /** The number of people whose wrong tries are remembered. Names that the directory does not know take no room. */
-    private static final int MAX_PEOPLE = 50_000;
+    private static final int MAX_PEOPLE = HeapShare.WRONG_PASSWORDS.entries(200);
 
     private final InstantSource clock;
 

@@ -19,21 +19,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The effective switches of the levels at one revision of the catalog, each computed on first use. Thread-safe. */
 final class Resolution {
-    /**
-     * The capacity of each cache. Levels that set nothing share the switches of the level above, so most cost only an
-     * entry.
-     */
-    private static final int MAX_REMEMBERED = Caches.bucketCapacity();
 
     private final StoredLayers stored;
     private final long revision;
     private final Catalog catalog;
     private final boolean hasRevisedProfile;
     private final Switches cluster;
-    private final BoundedCache<String, Profile> profiles = BoundedCache.ofEntries(MAX_REMEMBERED);
-    private final BoundedCache<String, Switches> tenants = BoundedCache.ofEntries(MAX_REMEMBERED);
-    private final BoundedCache<AccountId, Switches> accounts = BoundedCache.ofEntries(MAX_REMEMBERED);
-    private final BoundedCache<BucketId, OfBucket> buckets = BoundedCache.ofEntries(MAX_REMEMBERED);
+    private final BoundedCache<String, Profile> profiles = Caches.ofBuckets();
+    private final BoundedCache<String, Switches> tenants = Caches.ofBuckets();
+    private final BoundedCache<AccountId, Switches> accounts = Caches.ofBuckets();
+    private final BoundedCache<BucketId, OfBucket> buckets = Caches.ofBuckets();
 
     private record OfBucket(Layer layer, Switches above, Switches switches) {}
 

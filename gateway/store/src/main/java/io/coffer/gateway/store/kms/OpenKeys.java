@@ -1,6 +1,8 @@
 package io.coffer.gateway.store.kms;
 
+import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.time.Ticker;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.payload.DataSeal;
@@ -8,7 +10,6 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,8 +32,9 @@ final class OpenKeys {
     /** From a failure to the next question. Requests are refused at once meanwhile. */
     private static final Duration REST = Duration.ofSeconds(1);
 
-    /** As many as the key store has versions of keys. */
-    private final ConcurrentHashMap<DataSeal.Wrapper, Question> questions = new ConcurrentHashMap<>();
+    /** An evicted key is unwrapped again. */
+    private final BoundedCache<DataSeal.Wrapper, Question> questions =
+            BoundedCache.of(HeapShare.UNWRAPPED_KEYS.bytes(), 300);
 
     private final Ticker ticker;
 
@@ -61,8 +63,7 @@ final class OpenKeys {
     byte[] get(DataSeal.Wrapper name, Unwrapping how) throws RequestException {
         Question question = questions.get(name);
         if (question == null || isToBeRepeated(question)) {
-            question = questions.compute(
-                    name, (_, known) -> known == null || isToBeRepeated(known) ? ask(name, how, known != null) : known);
+            question = askOnce(name, how);
         }
         try {
             return question.answer.get(question.patience.toNanos(), TimeUnit.NANOSECONDS);
@@ -72,6 +73,15 @@ final class OpenKeys {
             Thread.currentThread().interrupt();
             throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
         }
+    }
+
+    private synchronized Question askOnce(DataSeal.Wrapper name, Unwrapping how) {
+        Question question = questions.get(name);
+        if (question == null || isToBeRepeated(question)) {
+            question = ask(name, how, question != null);
+            questions.put(name, question);
+        }
+        return question;
     }
 
     private boolean isToBeRepeated(Question question) {

@@ -25,9 +25,6 @@ public final class BucketCache {
     /** This cache is no {@link Recent}, because it merges entries by revision and finds them under several names. */
     static final long MAX_AGE_MILLIS = Recent.MAX_AGE_MILLIS;
 
-    /** The most cached buckets, at about half a kilobyte each. */
-    private static final int MAX_REMEMBERED = Caches.bucketCapacity();
-
     private static final Duration WATCH_EVERY = Duration.ofMillis(400);
 
     final BucketWatch watch;
@@ -37,7 +34,7 @@ public final class BucketCache {
     private final InstantSource clock;
 
     /** By {@link BucketName#folded}. */
-    private final BoundedCache<String, Seen> seen = BoundedCache.ofEntries(MAX_REMEMBERED);
+    private final BoundedCache<String, Seen> seen = Caches.ofBuckets();
 
     /** @param mark the watch's mark before the lookup */
     private record Seen(Bucket bucket, long askedMillis, long mark) {}

@@ -12,7 +12,7 @@ import java.util.List;
  * earlier partitions. Thread-safe.
  */
 final class Layouts {
-    private final BoundedCache<BucketId, List<Partition>> known = BoundedCache.ofEntries(Caches.bucketCapacity());
+    private final BoundedCache<BucketId, List<Partition>> known = Caches.ofBuckets();
 
     /** The bucket, with the partitions that are remembered if those are newer than its own. */
     Bucket newest(Bucket bucket) {

@@ -35,7 +35,7 @@ final class ArchiveWaits {
     private static final Duration PAUSE_PER_EXTENT = Duration.ofMillis(100);
 
     /** Further extents are ordered later. This bounds the memory, and the copies that could expire at the remote before they are fetched. */
-    private static final int MAX_ORDERS = HeapShare.ARCHIVE_ORDERS.entries(300);
+    private static final int MAX_ORDERS = HeapShare.ARCHIVE_ORDERS.entries(400);
 
     /** No work has come back for an order that is overdue by this time, as after the deletion of its version. */
     private static final Duration FORGOTTEN_AFTER = Duration.ofHours(6);
@@ -44,7 +44,10 @@ final class ArchiveWaits {
 
     private final Rewrites rewrites;
     private final Map<ExtentId, Order> orders = new ConcurrentHashMap<>();
-    private final Map<Object, Pause> resting = Caches.ofEntries(MAX_ORDERS);
+
+    /** Has an entry for each order, which is a quarter of its bytes. */
+    private final Map<Object, Pause> resting = Caches.of(HeapShare.ARCHIVE_ORDERS.bytes() / 4, 100);
+
     private long forgottenMillis;
 
     /** A clock that was set back ends it too. */

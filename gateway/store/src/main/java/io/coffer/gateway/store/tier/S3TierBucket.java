@@ -3,6 +3,7 @@ package io.coffer.gateway.store.tier;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.tier.Retrieval;
 import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.remote.Remote;
@@ -31,7 +32,6 @@ public final class S3TierBucket implements TierBucket {
 
     private static final String PROBE = "coffer-probe";
     private static final String MD5_OF_NOTHING = "1B2M2Y8AsgTpgAmY7PhCfg==";
-    private static final int REMEMBERED_VERSIONS = 10_000;
 
     /** A client may be waiting for a read. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
@@ -65,7 +65,7 @@ public final class S3TierBucket implements TierBucket {
 
     /** Opens the places at some remotes. */
     public static Function<StorageClass.Tier, TierBucket> at(Remotes remotes, LockSettings locks, InstantSource clock) {
-        Map<String, Written> written = Caches.ofEntries(REMEMBERED_VERSIONS);
+        Map<String, Written> written = Caches.of(HeapShare.TIER_VERSIONS.bytes(), 300);
         return tier -> new S3TierBucket(remotes, locks, clock, written, tier);
     }
 
