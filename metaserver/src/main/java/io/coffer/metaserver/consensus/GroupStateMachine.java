@@ -359,7 +359,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
         if (!wholeServer) {
-            // X
+            listener.dismissed(this);
         }
     }
 
