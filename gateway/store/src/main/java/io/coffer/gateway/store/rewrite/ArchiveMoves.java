@@ -135,7 +135,7 @@ final class ArchiveMoves {
             for (FoundRun run : leaving) {
                 if (retrievalOf(run) == retrieval
                         && rewrites.rewriter
-                                .nearest(partition.group(), sliceOf(run))
+                                .nearest(partition.group(), new RunSource(List.of(run)), sliceOf(run))
                                 .volume()
                                 .isTier()) {
                     needed.add(run);

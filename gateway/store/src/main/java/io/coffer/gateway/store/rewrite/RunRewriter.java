@@ -180,13 +180,14 @@ final class RunRewriter {
 
     /**
      * The place from which a slice is copied: the slice itself, unless it is in a remote archive and has a readable restored copy. The restored
-     * copy of plaintext may be encrypted, and is longer then.
+     * copy of plaintext may be encrypted, and is longer then. A source that was found before the upgrade stays plaintext, and cannot use such a copy.
      */
-    ExtentSlice nearest(GroupId group, ExtentSlice slice) throws RefusedException, RequestException {
+    ExtentSlice nearest(GroupId group, RunSource source, ExtentSlice slice) throws RefusedException, RequestException {
         if (copier.isInArchive(slice)
                 && metadata.query(group, new TierQuery.GetCopy(slice)).runs().getFirst()
                         instanceof DataRun.ExtentRun(ExtentSlice copy)
-                && !copy.volume().isTier()) {
+                && !copy.volume().isTier()
+                && copy.extentLength() <= source.length()) {
             try {
                 copier.check(copy);
                 return copy;

@@ -82,7 +82,7 @@ final class TierUpload {
     }
 
     private void upload(RunSource source, ExtentSlice slice) throws JobException, RefusedException, RequestException {
-        ExtentSlice from = rewriter.nearest(batch.target().partition().group(), slice);
+        ExtentSlice from = rewriter.nearest(batch.target().partition().group(), source, slice);
         TierObject.Source bytes = (position, into) -> copier.read(from, position, into);
         ExtentId id = copier.successor(slice);
         List<RunReplacement> replacements = source.replacements(batch.successor(source, id, tier.id(), null), true);

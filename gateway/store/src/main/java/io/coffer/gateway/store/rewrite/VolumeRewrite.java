@@ -175,7 +175,7 @@ final class VolumeRewrite {
         try {
             boolean taken = switch (from) {
                 case DataRun.ExtentRun(ExtentSlice slice) -> {
-                    ExtentSlice nearest = rewriter.nearest(target.partition().group(), slice);
+                    ExtentSlice nearest = rewriter.nearest(target.partition().group(), source, slice);
                     yield nearest.extentLength() == source.length()
                             ? copier.copy(nearest, volume, id, () -> batch.commit(replacements))
                             : copier.copy(
@@ -241,7 +241,7 @@ final class VolumeRewrite {
     private long read(RunSource source, ByteBuffer into) throws ChunkException, RefusedException, RequestException {
         return switch (source.stored()) {
             case DataRun.ExtentRun(ExtentSlice slice) -> {
-                ExtentSlice nearest = rewriter.nearest(target.partition().group(), slice);
+                ExtentSlice nearest = rewriter.nearest(target.partition().group(), source, slice);
                 if (nearest.extentLength() == source.length()) {
                     copier.read(nearest, into);
                 } else {

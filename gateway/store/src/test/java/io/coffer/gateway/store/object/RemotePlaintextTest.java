@@ -13,15 +13,19 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.TraceReply;
 import io.coffer.common.metadata.tier.Retrieval;
 import io.coffer.common.metadata.tier.StorageClass;
+import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.tier.Restores;
 import io.coffer.gateway.store.tier.TierLock;
 import io.coffer.gateway.store.tier.TierObject;
+import io.coffer.metaserver.memory.Interceptor;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +68,38 @@ class RemotePlaintextTest extends PlaintextFixture {
         reclaim();
         assertThat(volumes(head("k"))).containsExactly(toOtherTier ? other.id() : COPIES);
         assertSealed(bytes, origin);
+    }
+
+    @Test
+    void aMoveThatBeganBeforeTheUpgradeDoesNotTakeAnEncryptedCopyForPlaintext() throws Exception {
+        convert("ec-4+2", converter);
+        byte[] bytes = put(bucket, "k", 2 * LARGE + 1000);
+        share(bucket, "k", bucket, "twin");
+        StorageClass deep = define("DEEP", "DEEP_ARCHIVE");
+        transition("k", deep);
+        transition("twin", deep);
+        finish(mover);
+        Step restorer = rewrites.restores(() -> _ -> true);
+        new Restores(metadata).begin(bucket, head("twin"), 1, Retrieval.STANDARD);
+        finish(restorer);
+        remote.finishRestores();
+        ahead = ahead.plusMinutes(31);
+        transition("k", null);
+        FutureTask<Void> meanwhile = new FutureTask<>(() -> {
+            group.upgraded();
+            finish(restorer);
+            assertThat(volumes(head("twin"))).doesNotContain(deep.id());
+            return null;
+        });
+        group.intercept(Interceptor.before(_ -> meanwhile.run())
+                .times(1)
+                .when(call -> call.message() instanceof TierQuery.GetCopy));
+
+        finish(mover);
+
+        meanwhile.get(0, TimeUnit.SECONDS);
+        assertThat(volumes(head("k"))).doesNotContain(deep.id());
+        assertThat(read(bucket, "k", VersionSelector.LATEST)).isEqualTo(bytes);
     }
 
     @ParameterizedTest
