@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.MemoryGateways;
@@ -18,6 +22,7 @@ import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.metaserver.memory.Interceptor;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -173,15 +178,64 @@ class NamesakesTest extends TenantsFixture {
     void aGrantThatAnInterruptedDeletionLeftBehindEndsButATrustPolicyMayNameAFutureUser() throws RequestException {
         succeeds(request(lab, "s3", "PUT", "/own", ""));
         call("POST accounts/lab/users {'name':'ann'}");
-        putPolicy(lab, "own", statement("Allow", "Principal", arn("user/ann")).replace("data", "own"));
         putPolicy(office, "data", statement("Allow", "Principal", arn("user/ann")));
         User ann = identities.entities().require(User.class, idOf("lab"), "ann");
+        // The deletion gets as far as its commit, and the policies are stored again just before that.
+        group.intercept(Interceptor.failing(new RefusedException(Refusal.ENTITY_IN_USE))
+                .when(call -> call.message() instanceof IdentityCommand.DeleteEntity));
+        assertThat(iam("DeleteUser&UserName=ann").status()).isEqualTo(409);
+        group.intercept(Interceptor.NONE);
+        assertThat(storedPolicy()).contains(ann.id());
+        putPolicy(lab, "own", statement("Allow", "Principal", arn("user/ann")).replace("data", "own"));
+        putPolicy(office, "data", statement("Allow", "Principal", arn("user/ann")));
         group.tell(new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
         assertThat(list(user("lab", "ann", "none"), "own")).isEqualTo(403);
         assertThat(storedPolicy()).contains("user/ann#AIDA0");
 
         trust(arn("user/bob"));
         assertThat(access(newUser("bob"))).containsExactly(403, 200);
+    }
+
+    @Test
+    void aGrantThatTheUpgradeCannotEndInADeletedBucketEndsLater() throws RequestException {
+        call("POST accounts/lab/users {'name':'ann'}");
+        putPolicy(office, "data", statement("Allow", "Principal", arn("user/ann")));
+        User ann = identities.entities().require(User.class, idOf("lab"), "ann");
+        group.tell(new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
+        group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SUCH_BUCKET))
+                .when(call -> call.message() instanceof BucketCommand.SetBucketDocument));
+        identities.principals().endUnheldGrants();
+        group.intercept(Interceptor.NONE);
+        assertThat(list(newUser("ann"), "data")).isEqualTo(403);
+    }
+
+    @Test
+    void onlyANameThatWasFreedCostsASearchOfTheBuckets() throws RequestException {
+        newUser("ann");
+        call("DELETE accounts/lab/users/ann?force=true");
+        assertThat(listingsFor("POST accounts/lab/users {'name':'bob'}")).isZero();
+        assertThat(listingsFor("POST accounts/lab/roles {'name':'robot','trustPolicy':" + TRUST + "}"))
+                .isZero();
+        assertThat(listingsFor("POST accounts/office/users {'name':'ann'}")).isZero();
+        assertThat(listingsFor("POST accounts/lab/users {'name':'ann'}")).isOne();
+    }
+
+    @Test
+    void aFreedNameIsOneBitOfItsAccountsValue() {
+        newUser("B");
+        call("DELETE accounts/lab/users/B?force=true");
+        assertThat(group.ask(new ClusterQuery.GetDocument("account-freed-names/" + labId))
+                        .value())
+                .isEqualTo(ByteBuffer.wrap(HexFormat.of().parseHex("00".repeat(12) + "04")));
+    }
+
+    private long listingsFor(String request) {
+        int before = group.calls().size();
+        call(request);
+        return group.calls().stream()
+                .skip(before)
+                .filter(call -> call.message() instanceof BucketQuery.ListBuckets)
+                .count();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Query;
@@ -63,11 +64,17 @@ public final class NamedPrincipals {
     private final MetadataService metadata;
     private final BucketService buckets;
     private final BucketDocuments documents;
+    private final FreedNames freed;
 
     public NamedPrincipals(MetadataService metadata, BucketService buckets, BucketDocuments documents) {
         this.metadata = metadata;
         this.buckets = buckets;
         this.documents = documents;
+        freed = new FreedNames(metadata);
+    }
+
+    public FreedNames freed() {
+        return freed;
     }
 
     /** Chooses the changes of a policy by its principals. */
@@ -99,8 +106,11 @@ public final class NamedPrincipals {
         }
     }
 
-    /** Rewrites the selected policies of all accounts. A name that has got another holder stays. */
+    /** Notes the names as freed, and rewrites the selected policies of all accounts. A name that has got another holder stays. */
     public void pin(List<Pinning> pinnings, Selection selection) throws RequestException {
+        for (Pinning pinning : pinnings) {
+            freed.add(pinning.named());
+        }
         if (!pinnings.isEmpty()) {
             pinEverywhere(Plan.only(pinnings), selection);
         }
@@ -109,10 +119,12 @@ public final class NamedPrincipals {
     /**
      * Precedes a creation or a rename. A bucket policy names only users and roles that exist, so a free name in one means a former holder.
      * It is left in a policy of any account if a gateway stops between a commit and the pinning that follows. A trust policy may name a
-     * future holder.
+     * future holder. Release 0.5.0 frees names without noting them.
      */
     void beforeTaking(Entity newcomer) throws RequestException {
-        if (isPrincipal(newcomer)) {
+        if (isPrincipal(newcomer)
+                && (!metadata.hasReached(KnownVersions.RELEASE_0_6)
+                        || freed.mayContain(newcomer.account(), newcomer.name()))) {
             pinInBuckets(Plan.only(List.of(Pinning.toNobody(newcomer))), ALL);
         }
     }
@@ -197,6 +209,9 @@ public final class NamedPrincipals {
             // Before cluster version 9, a deleted bucket in its recovery window gives this answer too.
             if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
                 throw IdentityStore.error(e);
+            }
+            for (Pinning pinning : pinnings) {
+                freed.add(pinning.named());
             }
         }
     }
