@@ -116,8 +116,9 @@ final class Merger {
      * Deletions come first, because they free names, and in the reverse order of creations.
      *
      * @param holders as in {@link PairCalls.Question}
+     * @param policiesWait likewise
      */
-    List<Outcome> accept(List<Item> offered, Map<String, String> holders, PairGuard guard)
+    List<Outcome> accept(List<Item> offered, Map<String, String> holders, boolean policiesWait, PairGuard guard)
             throws RefusedException, RequestException {
         principals.beforeMerging(offered);
         Map<String, Outcome> outcomes = new HashMap<>();
@@ -128,7 +129,7 @@ final class Merger {
                     for (Item item : group) {
                         outcomes.merge(
                                 item.name(),
-                                accept(page, item, holders, guard),
+                                accept(page, item, holders, policiesWait, guard),
                                 (first, again) -> new Outcome(
                                         again.refusal(), again.exists(), first.changed() || again.changed()));
                     }
@@ -143,7 +144,8 @@ final class Merger {
                 .toList();
     }
 
-    private Outcome accept(Ledger.Page page, Item theirs, Map<String, String> holders, PairGuard guard)
+    private Outcome accept(
+            Ledger.Page page, Item theirs, Map<String, String> holders, boolean policiesWait, PairGuard guard)
             throws RequestException {
         String name = theirs.name();
         try {
@@ -161,11 +163,19 @@ final class Merger {
             String refusal = "";
             try {
                 // The ledger takes the offered text, so a policy that is pinned here goes back as a newer one.
-                write(
-                        name,
-                        before,
-                        principals.pinned(name, before, reached, holders),
-                        !merged.part(Item.LIFE).equals(ours.part(Item.LIFE)));
+                ItemFields wanted = principals.pinned(name, before, reached, holders);
+                if (policiesWait && wanted != null && principals.takesFreedName(name, before, wanted)) {
+                    // A revocation that comes with a rename does not wait.
+                    if (before != null) {
+                        write(
+                                name,
+                                before,
+                                wanted.copy().set("name", before.find("name")).set("path", before.find("path")),
+                                false);
+                    }
+                    throw new PairException("its name had another holder, so it follows after the policies");
+                }
+                write(name, before, wanted, !merged.part(Item.LIFE).equals(ours.part(Item.LIFE)));
             } catch (PairException e) {
                 refusal = String.valueOf(e.getMessage());
                 reached = items.read(name);

@@ -117,6 +117,7 @@ public final class PairAnswers {
                                 .accept(
                                         theirs,
                                         Objects.requireNonNullElse(question.holders(), Map.of()),
+                                        Boolean.TRUE.equals(question.policiesWait()),
                                         new PairGuard(parts, items, self, question)));
             case PairCalls.COMPARE -> differences(theirs);
             case PairCalls.NAMES -> new PairCalls.Texts(items.names());

@@ -49,6 +49,7 @@ final class PairCalls {
     /**
      * @param pairing its id; empty before there is one
      * @param holders the ids of the users and roles that the offered policies name, by their ARNs; release 0.5.0 sends none
+     * @param policiesWait whether the sender has buckets or roles to deliver, in this offer or later; release 0.5.0 does not tell
      */
     record Question(
             PairMember from,
@@ -58,17 +59,18 @@ final class PairCalls {
             @Nullable Way way,
             @Nullable Claim claim,
             @Nullable String code,
-            @Nullable Map<String, String> holders) {
+            @Nullable Map<String, String> holders,
+            @Nullable Boolean policiesWait) {
         Question(PairMember from, String pairing, List<Item> items) {
-            this(from, pairing, items, false, null, null, null, null);
+            this(from, pairing, items, false, null, null, null, null, null);
         }
 
         Question with(@Nullable Claim made) {
-            return new Question(from, pairing, items, merges, way, made, code, holders);
+            return new Question(from, pairing, items, merges, way, made, code, holders, policiesWait);
         }
 
-        Question withHolders(Map<String, String> ids) {
-            return new Question(from, pairing, items, merges, way, claim, code, ids);
+        Question withPolicies(Map<String, String> ids, boolean waiting) {
+            return new Question(from, pairing, items, merges, way, claim, code, ids, waiting);
         }
     }
 
@@ -109,7 +111,7 @@ final class PairCalls {
             throws RemoteException, RequestException {
         PairAnswers.SessionKey key = line.call(
                 SESSION,
-                new Question(self, "", List.of(), false, null, null, terms.code(), null),
+                new Question(self, "", List.of(), false, null, null, terms.code(), null, null),
                 PairAnswers.SessionKey.class);
         Remote admin = terms.admin();
         Remote signed = parts.remotes()

@@ -34,7 +34,7 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
                 removed::describe,
                 batch -> clashes.addAll(line.call(
                                 PairCalls.CHECK,
-                                new PairCalls.Question(self, "", batch, merges, null, null, null, null),
+                                new PairCalls.Question(self, "", batch, merges, null, null, null, null, null),
                                 PairCalls.Texts.class)
                         .texts()));
         List<String> revived = clashes.stream()

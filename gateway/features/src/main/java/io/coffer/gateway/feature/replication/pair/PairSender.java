@@ -178,7 +178,7 @@ final class PairSender {
                     PairCalls.OFFER,
                     new PairCalls.Question(self, pairing.id(), batch)
                             .with(claim)
-                            .withHolders(merger.principals.holdersIn(batch)),
+                            .withPolicies(merger.principals.holdersIn(batch), policiesWait()),
                     PairCalls.Outcomes.class);
             epoch = answer.epoch();
             for (int i = 0; i < batch.size(); i++) {
@@ -203,6 +203,13 @@ final class PairSender {
         if (!offered.isEmpty()) {
             noteEpoch(epoch);
         }
+    }
+
+    /** The repetition of a refused item does not count, because it may never end. A single role does not wait for itself. */
+    private boolean policiesWait() {
+        return fresh.size() + backlog.size() > 1
+                && Stream.concat(fresh.stream(), backlog.stream().filter(name -> !refused.containsKey(name)))
+                        .anyMatch(PairedPrincipals::mayHavePolicy);
     }
 
     /** Divides items so that no message is much larger than the largest item. */

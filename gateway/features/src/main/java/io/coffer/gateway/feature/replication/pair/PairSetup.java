@@ -65,7 +65,7 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
             try {
                 PairCalls.Way there = passed.call(
                         PairCalls.JOIN,
-                        new PairCalls.Question(self, id, List.of(), false, here, null, null, null),
+                        new PairCalls.Question(self, id, List.of(), false, here, null, null, null, null),
                         PairCalls.Way.class);
                 store(
                         id,

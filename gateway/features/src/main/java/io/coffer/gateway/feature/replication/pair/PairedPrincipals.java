@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.replication.pair;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Entity;
@@ -66,11 +67,15 @@ final class PairedPrincipals {
         for (PrincipalName name : Pinning.principalsIn(offered)) {
             String id = holders.get(name.text());
             Entity named = Pinning.toNobody(name).map(Pinning::named).orElse(null);
+            if (named == null || name.isPinned()) {
+                continue;
+            }
+            Optional<String> holder = parts.principals().holderOf(named);
+            if (holder.isEmpty() && isBucket(item)) {
+                parts.principals().freed().add(named);
+            }
             // A holder that the ledger does not know has yet to arrive.
-            if (id != null
-                    && named != null
-                    && !parts.principals().holderOf(named).equals(Optional.of(id))
-                    && ledger.knows(EntityItems.nameOf(named.kind(), id))) {
+            if (id != null && !holder.equals(Optional.of(id)) && ledger.knows(EntityItems.nameOf(named.kind(), id))) {
                 policy = new Pinning(named, id, find(id).isPresent())
                         .apply(policy, isBucket(item) ? BucketPolicy.MAX_BYTES : Integer.MAX_VALUE);
             }
@@ -110,6 +115,22 @@ final class PairedPrincipals {
                 return isUnsent(EntityItems.nameOf(EntityKind.ROLE, role.id()));
             }
         });
+    }
+
+    /**
+     * Whether a user or role arrives at a name that the policies here may still grant to a former holder. It must wait for the sender's
+     * policies. A rewrite here would compete with those, and could undo a revocation in them.
+     */
+    boolean takesFreedName(String item, @Nullable ItemFields before, ItemFields wanted) throws RequestException {
+        return (isOf(EntityKind.USER, item) || isOf(EntityKind.ROLE, item))
+                && (before == null
+                        || !before.get("name").equals(wanted.get("name"))
+                        || !before.get("path").equals(wanted.get("path")))
+                && parts.principals().freed().mayContain(new AccountId(wanted.get("account")), wanted.get("name"));
+    }
+
+    static boolean mayHavePolicy(String item) {
+        return isBucket(item) || isOf(EntityKind.ROLE, item);
     }
 
     /** From now on, the other site pins the item's policy. */

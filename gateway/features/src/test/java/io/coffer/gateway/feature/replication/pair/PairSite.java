@@ -74,6 +74,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
     final Pairs pairs;
     final Safeguards safeguards;
     final Devices devices;
+    final NamedPrincipals principals;
 
     /** The mark with which the objects of each bucket flow. */
     final Map<String, String> flows = new HashMap<>();
@@ -114,7 +115,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
         safeguards = new Safeguards(
                 new Safeguards.Parts(metadata, sealer.sealer(), AuditLog.NONE, "", clock, new SecureRandom()));
         devices = new Devices(metadata, sealer.sealer(), (_, _) -> {}, clock, new SecureRandom());
-        NamedPrincipals principals =
+        principals =
                 new NamedPrincipals(metadata, buckets, new BucketDocuments(metadata, new BucketCache(metadata, clock)));
         pairs = new Pairs(new Pairs.Parts(
                 metadata,

@@ -2,12 +2,16 @@ package io.coffer.gateway.feature.replication.pair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.suite.Suite;
+import io.coffer.gateway.access.identity.FreedNames;
+import io.coffer.metaserver.memory.Interceptor;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,6 +97,65 @@ class PairedPrincipalsTest {
         grant(a);
         a.settle();
         assertBothName(PLAIN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewcomerDoesNotOvertakeTheRewrittenPolicies(boolean byRename) throws Exception {
+        if (byRename) {
+            a.put(new User(a.info(PairSite.ACME, EntityKind.USER, SECOND, "bob")));
+        }
+        grant(a);
+        a.settle();
+        a.put("photos", DocumentKind.POLICY, policiesFor(PINNED).getFirst());
+        a.put(role(a).withTrustPolicy(policiesFor(PINNED).getLast()));
+        if (byRename) {
+            a.tell(new IdentityCommand.DeleteEntity(
+                    a.user(FIRST).id(), a.user(FIRST).info().revision(), true));
+            User bob = a.user(SECOND);
+            a.put(bob.withInfo(bob.info().withName("ann")).withoutSessions());
+        } else {
+            replaceAnn(false);
+        }
+        a.restart();
+        List<String> seen = new ArrayList<>();
+        b.group.intercept(Interceptor.before(_ -> seen.add("name"))
+                .when(call -> call.message() instanceof IdentityCommand.PutEntity(User user)
+                        && user.id().endsWith(SECOND)
+                        && user.name().equals("ann"))
+                .andThen(Interceptor.before(_ -> seen.add("policy"))
+                        .when(call -> call.message() instanceof BucketCommand.SetBucketDocument)));
+        a.settle();
+
+        assertThat(seen).containsExactly("policy", "name");
+        assertBothName(PINNED);
+    }
+
+    @Test
+    void aFreeNameInAnArrivingBucketPolicyCountsAsFreed() throws Exception {
+        FreedNames freed = b.principals.freed();
+        a.put(
+                "photos",
+                DocumentKind.POLICY,
+                policiesFor(PLAIN.replace("ann", "gone")).getFirst());
+        assertThat(freed.mayContain(PairSite.ACME, "gone")).isFalse();
+        a.send();
+        assertThat(freed.mayContain(PairSite.ACME, "gone")).isTrue();
+    }
+
+    @Test
+    void aRevocationDoesNotWaitWithARename() throws Exception {
+        User bob = a.addUser(PairSite.ACME, "bob");
+        a.settle();
+        a.tell(new IdentityCommand.DeleteEntity(
+                a.user(FIRST).id(), a.user(FIRST).info().revision(), true));
+        a.put(bob.withInfo(bob.info().withName("ann")).withoutSessions());
+        grant(a);
+        a.send();
+        assertThat(b.user("bob").name()).isEqualTo("bob");
+        assertThat(b.user("bob").sessionEpoch()).isEqualTo(a.user("bob").sessionEpoch());
+        a.settle();
+        assertThat(b.user("bob").name()).isEqualTo("ann");
     }
 
     private void addAnn(String id) {
