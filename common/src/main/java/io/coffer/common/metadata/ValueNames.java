@@ -91,6 +91,7 @@ public final class ValueNames {
     public static final String ACCOUNT_ROOT_PASSWORD = listed("account-root-password/");
     public static final String ACCOUNT_SIGN_OUTS = listed("account-sign-outs/");
     public static final String ACCOUNT_FREED_NAMES = listed("account-freed-names/");
+    public static final String FREED_NAMES_COMPLETE = listed("freed-names-complete");
     public static final String ACCOUNT_SWIFT = listed("account-swift/");
     public static final String ACCOUNT_SUSPENSION = listed("account-suspension/");
 

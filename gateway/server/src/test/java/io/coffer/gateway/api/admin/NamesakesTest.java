@@ -10,6 +10,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.IdentityCommand;
 import io.coffer.common.metadata.identity.User;
@@ -197,15 +198,14 @@ class NamesakesTest extends TenantsFixture {
     }
 
     @Test
-    void aGrantThatTheUpgradeCannotEndInADeletedBucketEndsLater() throws RequestException {
+    void aGrantThatTheUpgradeHasLeftEndsWithTheFirstCreation() throws RequestException {
         call("POST accounts/lab/users {'name':'ann'}");
         putPolicy(office, "data", statement("Allow", "Principal", arn("user/ann")));
         User ann = identities.entities().require(User.class, idOf("lab"), "ann");
         group.tell(new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
-        group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SUCH_BUCKET))
-                .when(call -> call.message() instanceof BucketCommand.SetBucketDocument));
-        identities.principals().endUnheldGrants();
-        group.intercept(Interceptor.NONE);
+        // An upgraded store has no such mark yet.
+        group.tell(new ClusterCommand.SetDocument("freed-names-complete", 1, ByteBuffer.allocate(0)));
+        newUser("bob");
         assertThat(list(newUser("ann"), "data")).isEqualTo(403);
     }
 

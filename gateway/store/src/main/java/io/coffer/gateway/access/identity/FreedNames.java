@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -24,8 +25,11 @@ public final class FreedNames {
         this.metadata = metadata;
     }
 
-    /** Must precede the commit that leaves the name without a holder. */
+    /** Must precede the commit that leaves the name without a holder. Does nothing before cluster version 9. */
     public void add(Entity named) throws RequestException {
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+            return;
+        }
         try {
             stored(named.account()).update(before -> {
                 BitSet after = (BitSet) before.clone();
@@ -39,6 +43,23 @@ public final class FreedNames {
 
     public boolean mayContain(AccountId account, String name) throws RequestException {
         return stored(account).read().value().get(bitOf(name));
+    }
+
+    /** Whether no bucket policy has a name any more that was freed before cluster version 9. */
+    boolean isComplete() throws RequestException {
+        return !completion().read().value().isEmpty();
+    }
+
+    void markComplete() throws RequestException {
+        try {
+            completion().update(_ -> "true");
+        } catch (RefusedException e) {
+            throw IdentityStore.error(e);
+        }
+    }
+
+    private NamedValue<String, RequestException> completion() {
+        return NamedValue.ofText(metadata, ValueNames.FREED_NAMES_COMPLETE);
     }
 
     private static int bitOf(String name) {

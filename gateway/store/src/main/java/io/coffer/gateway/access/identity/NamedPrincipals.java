@@ -119,12 +119,18 @@ public final class NamedPrincipals {
     /**
      * Precedes a creation or a rename. A bucket policy names only users and roles that exist, so a free name in one means a former holder.
      * It is left in a policy of any account if a gateway stops between a commit and the pinning that follows. A trust policy may name a
-     * future holder. Release 0.5.0 frees names without noting them.
+     * future holder.
      */
     void beforeTaking(Entity newcomer) throws RequestException {
-        if (isPrincipal(newcomer)
-                && (!metadata.hasReached(KnownVersions.RELEASE_0_6)
-                        || freed.mayContain(newcomer.account(), newcomer.name()))) {
+        if (!isPrincipal(newcomer)) {
+            return;
+        }
+        boolean noting = metadata.hasReached(KnownVersions.RELEASE_0_6);
+        if (noting && !freed.isComplete()) {
+            // The upgrade could not rewrite the policies of deleted buckets.
+            pinInBuckets(this::unheld, ALL);
+            freed.markComplete();
+        } else if (!noting || freed.mayContain(newcomer.account(), newcomer.name())) {
             pinInBuckets(Plan.only(List.of(Pinning.toNobody(newcomer))), ALL);
         }
     }
@@ -209,9 +215,6 @@ public final class NamedPrincipals {
             // Before cluster version 9, a deleted bucket in its recovery window gives this answer too.
             if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
                 throw IdentityStore.error(e);
-            }
-            for (Pinning pinning : pinnings) {
-                freed.add(pinning.named());
             }
         }
     }
