@@ -94,38 +94,10 @@ final class DiscardedDrivesIT {
                         StoreProcess.ACCESS_KEY,
                         StoreProcess.SECRET_KEY);
                 MarkedData data = new MarkedData(store, marks)) {
-            try {
-                data.objects();
-            } catch (Throwable t) {
-                System.out.println("SOFT " + t);
-                java.util.Arrays.stream(t.getStackTrace())
-                        .filter(e -> e.toString().contains("Marked"))
-                        .forEach(System.out::println);
-            }
-            try {
-                data.identities();
-            } catch (Throwable t) {
-                System.out.println("SOFT " + t);
-                java.util.Arrays.stream(t.getStackTrace())
-                        .filter(e -> e.toString().contains("Marked"))
-                        .forEach(System.out::println);
-            }
-            try {
-                data.features();
-            } catch (Throwable t) {
-                System.out.println("SOFT " + t);
-                java.util.Arrays.stream(t.getStackTrace())
-                        .filter(e -> e.toString().contains("Marked"))
-                        .forEach(System.out::println);
-            }
-            try {
-                data.cluster();
-            } catch (Throwable t) {
-                System.out.println("SOFT " + t);
-                java.util.Arrays.stream(t.getStackTrace())
-                        .filter(e -> e.toString().contains("Marked"))
-                        .forEach(System.out::println);
-            }
+            data.objects();
+            data.identities();
+            data.features();
+            data.cluster();
 
             cluster.stop();
         }

@@ -108,14 +108,7 @@ final class MarkedData implements AutoCloseable {
                 put -> put.sseCustomerAlgorithm("AES256")
                         .sseCustomerKey(Base64.getEncoder().encodeToString(key))
                         .sseCustomerKeyMD5(Base64.getEncoder().encodeToString(RawRequest.digest("MD5", key))));
-        try {
-            uploads();
-        } catch (Throwable t) {
-            System.out.println("SOFT " + t);
-            java.util.Arrays.stream(t.getStackTrace())
-                    .filter(e -> e.toString().contains("Marked"))
-                    .forEach(System.out::println);
-        }
+        uploads();
         for (String source : List.of("small", "medium")) {
             put(BUCKET, source, source.equals("small") ? SMALL : MEDIUM, _ -> {});
             store.s3()
@@ -217,46 +210,11 @@ final class MarkedData implements AutoCloseable {
 
     /** Everything that only has a secret or a copy if it is switched on. */
     void features() {
-        try {
-            keptVersions();
-        } catch (Throwable t) {
-            System.out.println("SOFT " + t);
-            java.util.Arrays.stream(t.getStackTrace())
-                    .filter(e -> e.toString().contains("Marked"))
-                    .forEach(System.out::println);
-        }
-        try {
-            remotes();
-        } catch (Throwable t) {
-            System.out.println("SOFT " + t);
-            java.util.Arrays.stream(t.getStackTrace())
-                    .filter(e -> e.toString().contains("Marked"))
-                    .forEach(System.out::println);
-        }
-        try {
-            webhooks();
-        } catch (Throwable t) {
-            System.out.println("SOFT " + t);
-            java.util.Arrays.stream(t.getStackTrace())
-                    .filter(e -> e.toString().contains("Marked"))
-                    .forEach(System.out::println);
-        }
-        try {
-            delivery();
-        } catch (Throwable t) {
-            System.out.println("SOFT " + t);
-            java.util.Arrays.stream(t.getStackTrace())
-                    .filter(e -> e.toString().contains("Marked"))
-                    .forEach(System.out::println);
-        }
-        try {
-            logs();
-        } catch (Throwable t) {
-            System.out.println("SOFT " + t);
-            java.util.Arrays.stream(t.getStackTrace())
-                    .filter(e -> e.toString().contains("Marked"))
-                    .forEach(System.out::println);
-        }
+        keptVersions();
+        remotes();
+        webhooks();
+        delivery();
+        logs();
         bucket("compressed");
         admin("PATCH", "buckets/compressed/profile", Map.of("switches", Map.of("s3.compression", "zstd")));
         byte[] compressible = Arrays.copyOf(marks.content("compressed", MEDIUM / 2), MEDIUM);
