@@ -103,6 +103,26 @@ final class SlowResponseTest {
     }
 
     @Test
+    void aListingContinuesAfterADeletedVersionWithSuchAnId() {
+        start(KnownVersions.OWN.newest());
+        String older = idOf(owner.ok("PUT", "/files/copy", "older"));
+        FakeExchange copy = copyTo("/files/copy");
+        sendWithEarlyHead(copy);
+        String newer = idOf(owner.ok("PUT", "/files/copy", "newer"));
+
+        String listing = "/files?versions&prefix=copy&max-keys=2";
+        String first = owner.ok("GET", listing, "").text();
+        assertThat(first).contains(newer, idOf(copy));
+        owner.ok("DELETE", "/files/copy?versionId=" + idOf(copy), "");
+
+        String marker = first.replaceAll("(?s).*<NextVersionIdMarker>(.*)</NextVersionIdMarker>.*", "$1");
+        assertThat(owner.ok("GET", listing + "&key-marker=copy&version-id-marker=" + marker, "")
+                        .text())
+                .contains(older)
+                .doesNotContain(newer);
+    }
+
+    @Test
     void anUnfinishedUpgradeNamesNoIdEarly() {
         start(KnownVersions.RELEASE_0_6 - 1);
         FakeExchange copy = copyTo("/files/copy");

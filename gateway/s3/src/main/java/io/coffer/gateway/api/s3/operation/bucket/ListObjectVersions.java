@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
+import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -98,10 +99,11 @@ public final class ListObjectVersions implements Operation {
         }
     }
 
+    /** Names the version by its sequence, because an id of another form gives no position once the version is deleted. */
     private static @Nullable String lastVersion(BucketLister.Page<ObjectVersion> page) {
         return switch (page.entries().getLast()) {
             case Entry.Item<ObjectVersion>(ObjectVersion version) ->
-                VersionIds.text(version.version(), version.nullVersion());
+                VersionIds.text(new VersionId(version.version().sequence()), version.nullVersion());
             case Entry.CommonPrefix<ObjectVersion>(String common) -> null;
         };
     }
