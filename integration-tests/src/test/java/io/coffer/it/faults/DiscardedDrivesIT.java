@@ -258,12 +258,11 @@ final class DiscardedDrivesIT {
     }
 
     private SortedSet<String> foundOn(List<LoopFileSystem> searched) throws IOException {
-        searched.forEach(LoopFileSystem::unmount);
-        SortedSet<String> found = marks.foundIn(
-                searched.stream().map(drive -> Path.of(drive.root() + ".image")).toList());
         for (LoopFileSystem drive : searched) {
-            drive.mount();
+            // Unmounting would flush nothing while the mount namespace of another test has a copy of the mount.
+            LoopFileSystem.run(List.of("sync", "--file-system", drive.root().toString()));
         }
-        return found;
+        return marks.foundIn(
+                searched.stream().map(drive -> Path.of(drive.root() + ".image")).toList());
     }
 }
