@@ -32,14 +32,16 @@ final class HealthText {
         int disks = Stream.of("healthyDisks", "readOnlyDisks", "failedDisks")
                 .mapToInt(name -> status.path(name).asInt())
                 .sum();
+        // The disks of a node that is down keep their state. Only the tolerance omits them, but it counts the
+        // directories of a device as one.
+        int working = status.path("nodesDown").asInt() == 0
+                ? disks - status.path("failedDisks").asInt()
+                : status.at("/tolerance/0/present").asInt();
         int draining = status.path("drainingDisks").asInt();
         lines.put(
                 "disks",
                 "%d of %d working%s"
-                        .formatted(
-                                status.at("/tolerance/0/present").asInt(),
-                                disks,
-                                draining == 0 ? "" : ", " + draining + " being drained"));
+                        .formatted(working, disks, draining == 0 ? "" : ", " + draining + " being drained"));
         space(lines, status.path("capacity"));
         for (JsonNode site : status.path("siteBacklogs")) {
             lines.put(

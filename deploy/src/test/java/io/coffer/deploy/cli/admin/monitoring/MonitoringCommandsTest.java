@@ -45,6 +45,14 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
     }
 
     @Test
+    void theStatusCountsEachWorkingDirectoryOfOneDevice() {
+        answers.put("GET /v1/status", """
+                {"nodes":1,"nodesDown":0,"healthyDisks":2,"readOnlyDisks":1,"failedDisks":1,"tolerance":[{"present":1}]}""");
+        assertThat(run("status")).isZero();
+        assertThat(out.toString()).contains("3 of 4 working");
+    }
+
+    @Test
     void theHealthIsShownWithoutMetadata() {
         answers.put("GET /v1/health", """
                 {"summary":"A disk has failed.","tolerance":[],"capacity":null,"alarms":[{"kind":"DISK_FAILED"}],
