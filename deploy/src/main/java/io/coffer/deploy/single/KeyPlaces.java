@@ -79,7 +79,8 @@ final class KeyPlaces {
      */
     static Optional<String> whyWhole(int drives, boolean hasSystem, int tolerated) {
         if (drives < 2) {
-            return Optional.of("the store has its keys on only one working drive: add a directory on another drive");
+            return Optional.of(
+                    "all working directories of the store are on one drive: add a directory on another drive");
         }
         if (!hasSystem && drives - Math.max(1, tolerated) < 2) {
             return Optional.of(

@@ -124,7 +124,7 @@ public record EncryptionStatus(
     }
 
     private static String drives(List<String> names) {
-        return names.size() == 1 ? names.getFirst() : names.size() + " drives";
+        return names.size() == 1 ? names.getFirst() : names.size() + " disks";
     }
 
     private static String size(long bytes) {
