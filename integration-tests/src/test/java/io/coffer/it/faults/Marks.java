@@ -20,7 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Hands out contents and secrets that can be recognised, and searches raw drives for them, also in hexadecimal digits and in Base64. */
-final class Marks {
+public final class Marks {
     private static final int MARK_BYTES = 24;
     private static final int REPEATED_EVERY = 1000;
     private static final int PIECE_BYTES = 1 << 20;
@@ -38,7 +38,7 @@ final class Marks {
     private record Form(String name, ByteBuffer bytes) {}
 
     /** The names of all marks. */
-    SortedSet<String> names() {
+    public SortedSet<String> names() {
         return names;
     }
 
@@ -66,7 +66,7 @@ final class Marks {
         return secret;
     }
 
-    byte[] note(String name, byte[] secret) {
+    public byte[] note(String name, byte[] secret) {
         names.add(name);
         add(name, secret);
         add(name, HexFormat.of().formatHex(secret).getBytes(StandardCharsets.US_ASCII));
@@ -92,7 +92,7 @@ final class Marks {
     }
 
     /** The names of the marks that any of the files has. */
-    SortedSet<String> foundIn(List<Path> files) throws IOException {
+    public SortedSet<String> foundIn(List<Path> files) throws IOException {
         SortedSet<String> found = new TreeSet<>();
         byte[] zeros = new byte[MAX_FORM_BYTES + PIECE_BYTES];
         for (Path file : files) {

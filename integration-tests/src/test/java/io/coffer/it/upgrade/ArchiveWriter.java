@@ -18,7 +18,9 @@ import java.util.Map;
 /** Lets the {@link EarlierRelease} write the {@link Archives} of a single node with three disks, and of a cluster of three hosts. */
 final class ArchiveWriter {
     private static final String ENCRYPTION = "encryption:\n  customer-keys: always\n";
-    private static final String ROOT_KEY = Base64.getEncoder().encodeToString(new byte[32]);
+
+    /** The line of a cluster's configurations that sets the encryption key. No object of the stopped archive needs it. */
+    static final String ROOT_KEY = "  root-key: " + Base64.getEncoder().encodeToString(new byte[32]) + "\n";
 
     static final String SERVER = """
             directories: [disk-1, disk-2, disk-3]
@@ -124,9 +126,7 @@ final class ArchiveWriter {
         // A cluster gets its key only now, because it then encrypts every object, which an archive cannot compress.
         for (String name : store.names("node")) {
             Path config = store.directory().resolve(name).resolve(store.role(name) + ".yaml");
-            Files.writeString(
-                    config,
-                    Files.readString(config).replace(ENCRYPTION, ENCRYPTION + "  root-key: " + ROOT_KEY + "\n"));
+            Files.writeString(config, Files.readString(config).replace(ENCRYPTION, ENCRYPTION + ROOT_KEY));
         }
         keep(store, Archives.STOPPED);
 

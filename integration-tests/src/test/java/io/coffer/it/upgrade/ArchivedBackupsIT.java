@@ -7,8 +7,10 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnCluster;
-import io.coffer.it.store.Store;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Suite.UPGRADE)
 class ArchivedBackupsIT {
     /** The second report is that of a store with remote tiers. */
-    private static final String COMPLETE = "Nothing of the backup is lost|Nothing is missing on the disks";
+    static final String COMPLETE = "Nothing of the backup is lost|Nothing is missing on the disks";
 
     @TempDir
     private Path scratch;
@@ -47,59 +48,43 @@ class ArchivedBackupsIT {
     void aSingleNodeIsRestored(String name) throws Exception {
         try (ArchivedStore store = ArchivedStore.unpack(name, scratch)) {
             restoreSingleNode(store);
-            store.launch(CofferCommand.program());
             Migration.requireServing(store);
         }
     }
 
-    @Test
-    void aBackupOfPlaintextIsRestoredFromTheEncryptedCopies() throws Exception {
-        try (ArchivedStore store = ArchivedStore.unpack("0.5.0/node/stopped", scratch)) {
+    @ParameterizedTest
+    @MethodSource("withPlaintext")
+    void aBackupOfPlaintextIsRestoredFromTheEncryptedCopies(String name) throws Exception {
+        try (ArchivedStore store = ArchivedStore.unpack(name, scratch)) {
             store.launch(CofferCommand.program());
-            store.awaitReady(store.names());
+            Conversion conversion = new Conversion(store);
             double before = liveBytes(store);
-            try (Store client = store.client()) {
-                await().atMost(ArchivedStore.PATIENCE)
-                        .untilAsserted(
-                                () -> new TestData(client, store.facts()).send("POST", "upgrade/finish", Map.of()));
-            }
-            awaitEncryption(store);
+            conversion.order("upgrade/finish");
+            conversion.awaitStatus("objects", "ENCRYPTED");
             double withCopies = liveBytes(store);
-            store.stop();
-
-            // The grace of the replaced plaintext has ended by then.
-            store.setAge(Duration.ofHours(2));
-            store.launch(CofferCommand.program(), store.names(), Map.of("COFFER_BACKUP_KEEP_DELETED", "0s"));
-            store.awaitReady(store.names());
+            conversion.restartLater();
             await().atMost(ArchivedStore.PATIENCE).until(() -> liveBytes(store) < (before + withCopies) / 2);
             store.stop();
 
             store.setAge(Duration.ofHours(3));
-            assertThat(restoreSingleNode(store)).contains("cannot be rolled back");
-            store.launch(CofferCommand.program());
+            assertThat(store.isCluster() ? restoreCluster(store) : restoreSingleNode(store))
+                    .contains("cannot be rolled back");
             store.awaitReady(store.names());
-            awaitEncryption(store);
-            store.expectEncryption();
+            conversion.requireEncrypted();
             Migration.requireServing(store);
         }
     }
 
-    private static void awaitEncryption(ArchivedStore store) {
-        try (Store client = store.client()) {
-            TestData data = new TestData(client, store.facts());
-            // The job yields to requests.
-            await().atMost(ArchivedStore.PATIENCE)
-                    .pollInterval(Duration.ofSeconds(2))
-                    .untilAsserted(
-                            () -> assertThat(data.get("encryption").toString()).contains("\"objects\":\"ENCRYPTED\""));
-        }
+    static Stream<String> withPlaintext() throws IOException {
+        return Archives.stores("0\\.5\\.0/(node|cluster)/stopped");
     }
 
-    private static double liveBytes(ArchivedStore store) {
-        try (Store client = store.client()) {
-            return client.admin("GET", "/metrics")
-                    .send()
-                    .text()
+    /** The live bytes on the disks of the first process. */
+    private static double liveBytes(ArchivedStore store) throws IOException {
+        URI metrics = URI.create("http://%s:%d/metrics"
+                .formatted(store.address(store.names().getFirst()), store.isCluster() ? 9202 : 9001));
+        try (InputStream in = metrics.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith("coffer_disk_live_bytes"))
                     .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
@@ -111,20 +96,20 @@ class ArchivedBackupsIT {
         for (Path raft : store.raftDirectories()) {
             RealFileSystem.at(raft.getParent().getParent()).deleteRecursively("meta");
         }
-        return restore(
+        String report = restore(
                 store,
                 store.directory().resolve(ArchivedStore.BACKUP),
                 store.directory().resolve(ArchivedStore.PASSPHRASE));
+        store.launch(CofferCommand.program());
+        return report;
     }
 
     @ParameterizedTest
     @MethodSource("clusters")
     void aClusterIsRestored(String name) throws Exception {
         try (ArchivedStore store = ArchivedStore.unpack(name, scratch)) {
-            restoreCluster(
-                    store,
-                    store.directory().resolve(ArchivedStore.BACKUP),
-                    store.directory().resolve(ArchivedStore.PASSPHRASE));
+            restoreCluster(store);
+            Migration.requireServing(store);
         }
     }
 
@@ -142,6 +127,7 @@ class ArchivedBackupsIT {
                     store,
                     scratch.resolve("generation"),
                     Files.writeString(scratch.resolve("recovery.key"), store.fact(DataOfVersion8.RECOVERY_KEY)));
+            Migration.requireServing(store);
         }
     }
 
@@ -149,8 +135,15 @@ class ArchivedBackupsIT {
         return Archives.stores("(?!0\\.[1-4]\\.0).*/cluster/stopped");
     }
 
+    private String restoreCluster(ArchivedStore store) throws Exception {
+        return restoreCluster(
+                store,
+                store.directory().resolve(ArchivedStore.BACKUP),
+                store.directory().resolve(ArchivedStore.PASSPHRASE));
+    }
+
     /** The cluster goes on with the first of its metaservers. */
-    private void restoreCluster(ArchivedStore store, Path backup, Path key) throws Exception {
+    private String restoreCluster(ArchivedStore store, Path backup, Path key) throws Exception {
         for (Path raft : store.raftDirectories()) {
             Path own = raft.getParent().getParent();
             RealFileSystem.at(own.getParent())
@@ -160,13 +153,13 @@ class ArchivedBackupsIT {
         store.names("metaserver").stream().skip(1).forEach(store::leaveOut);
         store.launch(CofferCommand.program(), store.names("dataserver"), Map.of());
         store.launch(CofferCommand.program(), store.names("node"), Map.of("COFFER_ROLES", "dataserver"));
-        restore(store, backup, key);
+        String report = restore(store, backup, key);
         if (store.role(first).equals("node")) {
             store.stop(List.of(first));
         }
         store.launch(CofferCommand.program(), List.of(first), Map.of());
         store.launch(CofferCommand.program(), store.names("gateway"), Map.of());
-        Migration.requireServing(store);
+        return report;
     }
 
     private String restore(ArchivedStore store, Path backup, Path key) throws Exception {

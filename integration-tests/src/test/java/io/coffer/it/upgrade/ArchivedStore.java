@@ -147,6 +147,15 @@ final class ArchivedStore implements AutoCloseable {
         return Objects.requireNonNull(addresses.get(name), name);
     }
 
+    /** Replaces a text in the configuration of every process. */
+    void changeConfigurations(String text, String replacement) throws IOException {
+        for (String name : names()) {
+            Path file = directory.resolve(name).resolve(role(name) + ".yaml");
+            assertThat(file).content().contains(text);
+            Files.writeString(file, Files.readString(file).replace(text, replacement));
+        }
+    }
+
     /** Forgets a process that is not to be started. */
     void leaveOut(String name) {
         roles.remove(name);
@@ -198,8 +207,15 @@ final class ArchivedStore implements AutoCloseable {
 
     /** Runs such a command, which must succeed, and returns its output. */
     String run(List<String> words) throws IOException {
+        return run(names().getFirst(), words);
+    }
+
+    /** The same in the directory of any process. */
+    String run(String name, List<String> words) throws IOException {
         Path output = Files.createTempFile(scratch, words.getFirst() + "-", ".log");
-        assertThat(awaitEnd(begin(words, output))).as(Files.readString(output)).isZero();
+        assertThat(awaitEnd(start(CofferCommand.program(), words, name, Map.of(), output)))
+                .as(Files.readString(output))
+                .isZero();
         return Files.readString(output);
     }
 

@@ -364,13 +364,17 @@ final class OneOfEach {
         return told;
     }
 
-    private String object(String bucket, ObjectVersion version) {
-        ResponseBytes<GetObjectResponse> object = s3().getObjectAsBytes(get -> {
+    static ResponseBytes<GetObjectResponse> get(S3Client s3, String bucket, ObjectVersion version) {
+        return s3.getObjectAsBytes(get -> {
             get.bucket(bucket).key(version.key()).versionId(version.versionId());
             if (version.key().startsWith(CUSTOMERS)) {
                 get.sseCustomerAlgorithm("AES256").sseCustomerKey(CUSTOMER_KEY).sseCustomerKeyMD5(CUSTOMER_KEY_MD5);
             }
         });
+    }
+
+    private String object(String bucket, ObjectVersion version) {
+        ResponseBytes<GetObjectResponse> object = get(s3(), bucket, version);
         CRC32 sum = new CRC32();
         sum.update(object.asByteArray());
         var tags = s3().getObjectTagging(
