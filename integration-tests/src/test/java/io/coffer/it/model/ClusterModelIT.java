@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class ClusterModelIT {
     @Test
     void everyPromiseHolds() {
-        Seeds.simulate("ClusterModelIT", 1, seed -> ModelRun.run(Deployment.CLUSTER, Suite.isThorough() ? 7 : 3, seed));
+        Seeds.simulate(
+                "ClusterModelIT", 1, seed -> ModelRun.run(Deployment.CLUSTER, false, Suite.isThorough() ? 7 : 3, seed));
     }
 }

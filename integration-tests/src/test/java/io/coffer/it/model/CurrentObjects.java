@@ -52,6 +52,9 @@ final class CurrentObjects {
                 ? Integer.toString(answer.status())
                 : answer.headers().stream()
                         .filter(header -> !NOT_COMPARED.matcher(header.getKey()).matches())
+                        // The conversion reaches an object and its kept version at different times.
+                        .filter(header -> !(site.wasUpgraded
+                                && header.equals(Map.entry("x-amz-server-side-encryption", "AES256"))))
                         .toList()
                         .toString();
     }

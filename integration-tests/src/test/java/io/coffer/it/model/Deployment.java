@@ -16,19 +16,18 @@ import java.util.Map;
 enum Deployment {
     SINGLE(199) {
         @Override
-        void start(Site site, Path directory, Map<String, String> environment) throws IOException {
-            launchServer(
-                            site,
-                            directory,
-                            DISKS,
-                            with(
-                                    with(
-                                            with(environment, "COFFER_MEMORY", "512MiB"),
-                                            "COFFER_STORAGE_PROTECTION",
-                                            PROTECTION),
-                                    "COFFER_STORAGE_PACK_AFTER",
-                                    PACK_AFTER))
-                    .awaitReady();
+        void start(Site site, Path directory, Map<String, String> environment, Upgrade upgrade)
+                throws IOException, InterruptedException {
+            Host host = addServer(
+                    site,
+                    directory,
+                    DISKS,
+                    with(
+                            with(with(environment, "COFFER_MEMORY", "512MiB"), "COFFER_STORAGE_PROTECTION", PROTECTION),
+                            "COFFER_STORAGE_PACK_AFTER",
+                            PACK_AFTER));
+            upgrade.found(host);
+            host.start();
         }
 
         @Override
@@ -49,7 +48,8 @@ enum Deployment {
     /** Four processes of {@code coffer node}, each with its metadata and its chunks on one disk, and a second disk for {@link Flash}. */
     CLUSTER(47) {
         @Override
-        void start(Site site, Path directory, Map<String, String> common) throws IOException, InterruptedException {
+        void start(Site site, Path directory, Map<String, String> common, Upgrade upgrade)
+                throws IOException, InterruptedException {
             Map<String, String> usual = with(common, "COFFER_PACK_AFTER", PACK_AFTER);
             // All nodes begin by reading from unencrypted lanes, and half of them drop these settings at their first
             // restart.
@@ -130,7 +130,7 @@ enum Deployment {
     }
 
     /** Makes the hosts of an empty site, and returns when they are ready. */
-    abstract void start(Site site, Path directory, Map<String, String> environment)
+    abstract void start(Site site, Path directory, Map<String, String> environment, Upgrade upgrade)
             throws IOException, InterruptedException;
 
     /**
@@ -145,8 +145,8 @@ enum Deployment {
         return host.directory.resolve("config.yaml").toString();
     }
 
-    /** Gives a site one host with {@code coffer server}, without waiting for it. */
-    static Host launchServer(Site site, Path directory, int disks, Map<String, String> environment) throws IOException {
+    /** Gives a site one host with {@code coffer server}, without starting it. */
+    static Host addServer(Site site, Path directory, int disks, Map<String, String> environment) throws IOException {
         int port = ClusterProcesses.freeRow(2);
         Host host = new Host(directory, port, environment);
         site.hosts.add(host);
@@ -156,7 +156,6 @@ enum Deployment {
             words.add(host.addDisk().resolve("store").toString());
         }
         host.runs(words);
-        host.launch();
         return host;
     }
 

@@ -55,11 +55,12 @@ enum Encryption {
     }
 
     /** Whether the headers of a GET show this encryption. */
-    boolean isShownBy(RawResponse answer) {
+    boolean isShownBy(RawResponse answer, boolean mayBePlaintext) {
         String shown = answer.header("x-amz-server-side-encryption");
         boolean hasCustomerKey = answer.header("x-amz-server-side-encryption-customer-algorithm") != null;
         return switch (this) {
-            case DEFAULT, STORE_KEY -> "AES256".equals(shown);
+            case DEFAULT -> "AES256".equals(shown) || (mayBePlaintext && shown == null && !hasCustomerKey);
+            case STORE_KEY -> "AES256".equals(shown);
             case NAMED_KEY -> "aws:kms".equals(shown);
             case CUSTOMER_KEY -> hasCustomerKey;
         };

@@ -74,8 +74,12 @@ final class Host implements AutoCloseable {
 
     /** Starts the process without waiting for it. */
     void launch() throws IOException {
+        launch(CofferCommand.program());
+    }
+
+    void launch(Path program) throws IOException {
         logStart = Files.exists(log()) ? Files.size(log()) : 0;
-        List<String> command = new ArrayList<>(List.of(CofferCommand.program().toString()));
+        List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = CofferCommand.process(command)
                 .redirectErrorStream(true)

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Rounds. Three clients, the operator and one fault work side by side. The fault then ends, and all promises are checked. Between rounds, an
  *       adoption starts, is given up or finishes. Each bucket with a recovery window also gets a view of that moment. After every second round a
- *       prefix is rolled back, and compared with the view. These rollbacks take turns in running on full disks and in being undone.
+ *       prefix is rolled back, and compared with the view. These rollbacks take turns in running on full disks and in being undone. If the previous
+ *       release has founded the store, one round begins with the end of its {@link Upgrade}.
  *   <li>Background work. Every bucket is converted. Moves, conversions, drains, rewraps and repair must finish, and the promises are checked again.
  *   <li>Disaster. A cluster loses all system disks but that of one metaserver, and is recovered. Then, in three runs of four, all metadata are
  *       destroyed and the last backup is restored.
@@ -66,12 +67,12 @@ final class ModelRun {
     }
 
     /** A run that fails leaves its journal and the logs of its processes in {@code target/model}. */
-    static void run(Deployment deployment, int rounds, long seed) throws Exception {
+    static void run(Deployment deployment, boolean isUpgraded, int rounds, long seed) throws Exception {
         LoopFileSystem.assumePossible(LoopFileSystem.Kind.EXT4);
         Path all = Files.createDirectories(Checkout.directory().resolve("integration-tests/target/model"));
         Path directory = Files.createTempDirectory(all, deployment.name().toLowerCase(Locale.ROOT) + "-" + seed + "-");
         System.out.println("The journal and the logs of this run are in " + directory);
-        try (Scene scene = new Scene(deployment, directory);
+        try (Scene scene = new Scene(deployment, isUpgraded, directory);
                 SshClient ssh = SftpCalls.startSsh()) {
             ModelRun run = new ModelRun(scene, seed, ssh);
             try {
@@ -96,8 +97,10 @@ final class ModelRun {
         scene.views.markPresent();
         clients.forEach(client -> setup.longs(REQUESTS_OF_CLIENT).forEach(client::act));
         int backupRound = random.nextInt(1, rounds);
+        scene.upgrade.plan(random, rounds);
         for (int round = 0; round < rounds; round++) {
             scene.moves.beginNext(new Random(random.nextLong()));
+            scene.upgrade.beforeRound(round);
             playRound(round == backupRound);
             scene.views.markPresent();
             if (round % 2 == 1) {
@@ -108,6 +111,7 @@ final class ModelRun {
         }
         operator.changeClass();
         operator.convertAll();
+        scene.upgrade.complete();
         checks.backgroundWork();
         checks.afterRound();
         checks.usageRecords();
@@ -118,9 +122,11 @@ final class ModelRun {
         Optional<Model.Backup> backup = scene.model.backup();
         boolean isBackupOld = random.nextBoolean();
         if (random.nextInt(4) > 0 && backup.isPresent()) {
+            scene.upgrade.beforeRestore();
             Disaster.strike(scene, checks, backup.get(), isBackupOld);
         }
         Emptying.emptyEverything(scene, checks);
+        scene.upgrade.complete();
         if (!scene.store.isCluster()) {
             new Reserve(scene).play(faults);
         }

@@ -48,6 +48,8 @@ enum Promise {
     VERIFY("Verification reports a loss exactly when there is one"),
     ALARMS("Every alarm is listed under a cause, and the causes claim no other alarms"),
     JOBS("Once the faults have ended, background work finishes and the store is healthy"),
+    /** Plaintext in a remote tier stays there. */
+    ENCRYPTION("After an upgrade, every old object on the disks is encrypted"),
     CLASSES("Every member of a volume ends on a disk of the volume's class"),
     /**
      * Each key has a state that it had during the backup. A version may be lost only if it was deleted since, and the backup is old, or space was

@@ -35,6 +35,7 @@ final class Scene implements AutoCloseable {
     final SteppedClock clock;
     final Site store;
     final Site remote;
+    final Upgrade upgrade;
     final Webhook webhook = new Webhook();
     final Model model = new Model();
     final Moves moves = new Moves(this);
@@ -47,13 +48,14 @@ final class Scene implements AutoCloseable {
     volatile boolean isRestored;
     volatile boolean isRecovered;
 
-    Scene(Deployment deployment, Path directory) throws IOException {
+    Scene(Deployment deployment, boolean isUpgraded, Path directory) throws IOException {
         this.deployment = deployment;
         this.directory = directory;
         journal = new Journal(directory.resolve("journal"));
         clock = new SteppedClock(directory.resolve("clock"));
         store = new Site("store", clock);
         remote = new Site("remote", clock);
+        upgrade = new Upgrade(this, isUpgraded);
     }
 
     /** Starts both sites, and switches every capability on. */
@@ -64,17 +66,19 @@ final class Scene implements AutoCloseable {
         environment.put("COFFER_MEMORY", "2GiB");
         environment.put("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always");
         environment.put("COFFER_LIFECYCLE_LOOK", "1s");
-        Host other = Deployment.launchServer(remote, directory.resolve("remote"), 1, environment);
+        Host other = Deployment.addServer(remote, directory.resolve("remote"), 1, environment);
+        other.launch();
         environment.put(
                 "COFFER_LOCKS_TIERS",
                 LockSettings.entry(
                         other.root.endpoint().toString(), StoreProcess.ACCESS_KEY, Operator.LOCKED_TIER_BUCKET));
-        if (random.nextBoolean()) {
+        // With such a key, the previous release encrypts every object too.
+        if (random.nextBoolean() && !upgrade.isNeeded()) {
             environment.put(
                     "COFFER_ENCRYPTION_ROOT_KEY",
                     Base64.getEncoder().encodeToString(Content.of(random, 32).bytes()));
         }
-        deployment.start(store, directory.resolve("store"), environment);
+        deployment.start(store, directory.resolve("store"), environment, upgrade);
         other.awaitReady();
         for (Site site : List.of(store, remote)) {
             site.admin("POST", "kms/keys", Map.of("alias", Encryption.ALIAS));

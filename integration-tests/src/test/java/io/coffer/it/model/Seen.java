@@ -125,7 +125,11 @@ record Seen(Stored listed, @Nullable RawResponse head, long fingerprint, String 
                 && tag.equals(version.tag())
                 && (head == null
                         || !isReadable()
-                        || (version.encryption().isShownBy(head)
+                        || (version.encryption()
+                                        .isShownBy(
+                                                head,
+                                                listed.site().mayHavePlaintext
+                                                        || (listed.site().wasUpgraded && isInRemoteTier()))
                                 && version.lock().equals(Lock.shownBy(head))));
     }
 

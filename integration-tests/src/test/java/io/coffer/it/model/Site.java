@@ -27,6 +27,12 @@ final class Site implements AutoCloseable {
     final List<Host> hosts = new ArrayList<>();
     private final SteppedClock clock;
 
+    /** Whether objects for which the client has asked for no encryption may have none. */
+    volatile boolean mayHavePlaintext;
+
+    /** The remote tiers of such a site keep their plaintext. */
+    volatile boolean wasUpgraded;
+
     Site(String name, SteppedClock clock) {
         this.name = name;
         this.clock = clock;
