@@ -19,8 +19,8 @@ class CompatibilityPageTest {
 
             ## Differences in responses
 
-            - If CompleteMultipartUpload, CopyObject or UploadPartCopy takes longer than ten seconds, its response begins before the result is known. It
-              then has the encryption headers, but no `x-amz-version-id` and no `x-amz-expiration`.
+            - If CopyObject or UploadPartCopy takes longer than ten seconds, its response begins before the result is known. It then has the version ids and the encryption headers,
+              but no `x-amz-expiration`. A CompleteMultipartUpload does so only while it verifies a backup target's file against the hash in its name, and then lacks `x-amz-version-id` too.
             - CompleteMultipartUpload with `If-None-Match: *` is refused with 409 if the object was deleted during the upload. In an unversioned bucket
               it succeeds if that object was also created during the upload, or if the upload began before cluster version 2.
               GetObjectLegalHold then also returns `OFF` for an object that never had a legal hold, and GetObject and HeadObject report only an active hold.
