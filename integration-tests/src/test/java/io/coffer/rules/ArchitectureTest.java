@@ -250,7 +250,8 @@ final class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         "JsonReader",
                         "JsonValue",
-                        "AdminClient", // It and the next three read the answers of servers.
+                        "AdminClient", // It and the next four read the answers of servers.
+                        "ClusterDisks",
                         "StoreClient",
                         "ApiServer",
                         "VaultClient",
