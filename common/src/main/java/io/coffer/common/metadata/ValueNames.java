@@ -11,6 +11,8 @@ public final class ValueNames {
     private static final Set<String> ALL = new HashSet<>();
 
     public static final String AUTHORITY = listed("authority");
+    public static final String FORMER_AUTHORITY = listed("former-authority");
+    public static final String RENEWAL = listed("renewal");
     public static final String CONSTRAINED_AUTHORITY = listed("constrained-authority");
     public static final String DEFAULT_POLICY = listed("default-policy");
     public static final String METRICS_TOKEN = listed("metrics-token");

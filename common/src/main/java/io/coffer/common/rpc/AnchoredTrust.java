@@ -8,21 +8,24 @@ import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** The JDK's check of chains, with one authority for its only anchor, at a time of day that isn't its own. */
+/** The JDK's check of chains, with given authorities for its only anchors, at a time of day that isn't its own. */
 final class AnchoredTrust {
     private AnchoredTrust() {}
 
     /** For one handshake: connections last, so that there are few. */
-    static X509ExtendedTrustManager of(X509Certificate authority, Instant when) {
+    static X509ExtendedTrustManager of(List<X509Certificate> authorities, Instant when) {
         try {
             KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());
             anchors.load(null, null);
-            anchors.setCertificateEntry("authority", authority);
+            for (X509Certificate authority : authorities) {
+                anchors.setCertificateEntry("authority " + anchors.size(), authority);
+            }
             PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, new X509CertSelector());
             parameters.setRevocationEnabled(false);
             parameters.setDate(Date.from(when));

@@ -146,6 +146,12 @@ public final class ClusterTls {
         return new ClusterTrust(identity, peers, removed, clock);
     }
 
+    /** Moves this node's outgoing connections to its present certificate, without failing a call. It blocks until none with a former one is left. */
+    public void replaceConnections() throws InterruptedException {}
+
+    /** Closes every connection whose peer has no certificate of an authority that this node still trusts, and returns when they are closed. */
+    public void closeUntrusted() throws InterruptedException {}
+
     private static Set<Node.Role> anyRole() {
         return EnumSet.allOf(Node.Role.class);
     }

@@ -42,7 +42,7 @@ final class ClusterTrust extends X509ExtendedTrustManager {
 
     private X509ExtendedTrustManager chains(X509Certificate[] chain) throws CertificateException {
         try {
-            return AnchoredTrust.of(identity.get().authority(), Validity.check(chain[0], clock));
+            return AnchoredTrust.of(identity.get().trusted(), Validity.check(chain[0], clock));
         } catch (CertificateException e) {
             say(e);
             throw e;

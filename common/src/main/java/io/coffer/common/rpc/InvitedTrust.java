@@ -5,6 +5,7 @@ import io.coffer.common.time.WallClock;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -37,7 +38,8 @@ final class InvitedTrust extends X509ExtendedTrustManager {
             if (chain.length < 2 || !invitation.isFrom(authority)) {
                 throw new CertificateException("it is not of the cluster that the token is from");
             }
-            AnchoredTrust.of(authority, Validity.check(chain[0], clock)).checkServerTrusted(chain, authType, engine);
+            AnchoredTrust.of(List.of(authority), Validity.check(chain[0], clock))
+                    .checkServerTrusted(chain, authType, engine);
             if (PeerIdentity.of(chain[0]).role() != Node.Role.METASERVER) {
                 throw new CertificateException("it is no metaserver");
             }

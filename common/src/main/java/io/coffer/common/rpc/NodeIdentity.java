@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bouncycastle.util.IPAddress;
 
 /**
@@ -26,6 +27,7 @@ import org.bouncycastle.util.IPAddress;
  *
  * @param chain its certificate, then those between it and the authority (none so far)
  * @param authority the certificate that every node's chain must end in
+ * @param alsoTrusted further authorities whose nodes it accepts, while a renewal replaces one by another
  */
 public record NodeIdentity(
         ClusterId cluster,
@@ -33,9 +35,13 @@ public record NodeIdentity(
         Node.Role role,
         PrivateKey key,
         List<X509Certificate> chain,
-        X509Certificate authority) {
+        X509Certificate authority,
+        List<X509Certificate> alsoTrusted) {
+
     /** Where {@link #save} keeps it. */
     public static final String FILE = "node.pem";
+
+    private static final String ALSO_TRUSTED_FILE = "also-trusted.pem";
 
     /** Kinds of a subject's alternative names, as the JDK numbers them. */
     private static final int DNS_NAME = 2;
@@ -44,6 +50,7 @@ public record NodeIdentity(
 
     public NodeIdentity {
         chain = List.copyOf(chain);
+        alsoTrusted = List.copyOf(alsoTrusted);
     }
 
     /**
@@ -75,7 +82,26 @@ public record NodeIdentity(
             throw new CertificateException("the certificate doesn't go with its key or its authority", e);
         }
         PeerIdentity self = PeerIdentity.of(own);
-        return new NodeIdentity(self.cluster(), self.node(), self.role(), key, chain, authority);
+        return new NodeIdentity(self.cluster(), self.node(), self.role(), key, chain, authority, List.of());
+    }
+
+    /** The same identity, which accepts the nodes of its own authority and of these. */
+    public NodeIdentity trusting(List<X509Certificate> authorities) {
+        return new NodeIdentity(
+                cluster,
+                node,
+                role,
+                key,
+                chain,
+                authority,
+                authorities.stream().distinct().toList());
+    }
+
+    /** All authorities whose nodes it accepts. */
+    public List<X509Certificate> trusted() {
+        return Stream.concat(Stream.of(authority), alsoTrusted.stream())
+                .distinct()
+                .toList();
     }
 
     /** Loads the identity from a directory; empty if there is none. */
@@ -89,11 +115,16 @@ public record NodeIdentity(
                 || pem.certificates().size() < 2) {
             throw new IOException(FILE + " is damaged: it must hold a key, its certificate, and the authority's");
         }
+        List<X509Certificate> others = directory.exists(ALSO_TRUSTED_FILE)
+                ? Pem.decode(directory.readSmall(ALSO_TRUSTED_FILE, Pem.MAX_BYTES))
+                        .certificates()
+                : List.of();
         try {
             return Optional.of(of(
-                    pem.keys().getFirst(),
-                    pem.certificates().subList(0, pem.certificates().size() - 1),
-                    pem.certificates().getLast()));
+                            pem.keys().getFirst(),
+                            pem.certificates().subList(0, pem.certificates().size() - 1),
+                            pem.certificates().getLast())
+                    .trusting(others));
         } catch (CertificateException e) {
             throw new IOException(FILE + " is damaged: " + e.getMessage(), e);
         }
@@ -103,7 +134,15 @@ public record NodeIdentity(
     public void save(FileSystem directory) throws IOException {
         List<X509Certificate> certificates = new ArrayList<>(chain);
         certificates.add(authority);
+        // In this order, a crash between the two files leaves a node that trusts no less than before.
+        if (!alsoTrusted.isEmpty()) {
+            directory.replace(ALSO_TRUSTED_FILE, new Pem(List.of(), List.of(), trusted()).encode());
+        }
         directory.replace(FILE, new Pem(key, certificates).encode());
+        if (alsoTrusted.isEmpty() && directory.exists(ALSO_TRUSTED_FILE)) {
+            directory.delete(ALSO_TRUSTED_FILE);
+            directory.syncDirectory("");
+        }
     }
 
     public PeerIdentity self() {

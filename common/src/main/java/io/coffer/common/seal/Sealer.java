@@ -5,10 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Seals secrets with the cluster's key, so that metadata alone gives none away. The name of the secret's owner is
@@ -27,13 +30,64 @@ public final class Sealer {
     private static final int SLICE_BYTES = 16 << 10;
     private static final String CIPHER = "AES/GCM/NoPadding";
 
-    private final SecretKey clusterKey;
+    private final Supplier<ClusterKey> keys;
+    private final Versions versions;
     private final SecureRandom random;
 
-    /** @param clusterKey {@link ClusterKey#BYTES} of them; another key seals what isn't the cluster's */
-    public Sealer(byte[] clusterKey, SecureRandom random) {
-        this.clusterKey = new SecretKeySpec(clusterKey, "AES");
+    /** The versions of the key that a sealer uses. */
+    private enum Versions {
+        ALL,
+        WITHOUT_FORMER,
+        NEWEST
+    }
+
+    /** @param key {@link ClusterKey#BYTES} of them, for secrets that are not under the cluster key */
+    public Sealer(byte[] key, SecureRandom random) {
+        this(new LiveClusterKey(ClusterKey.of(key)), random);
+    }
+
+    Sealer(Supplier<ClusterKey> keys, SecureRandom random) {
+        this(keys, Versions.ALL, random);
+    }
+
+    private Sealer(Supplier<ClusterKey> keys, Versions versions, SecureRandom random) {
+        this.keys = keys;
+        this.versions = versions;
         this.random = random;
+    }
+
+    /** A sealer that opens nothing of a replaced version. Use it for values that clients present, because an intruder can forge those. */
+    public Sealer withoutFormerVersions() {
+        return new Sealer(keys, Versions.WITHOUT_FORMER, random);
+    }
+
+    /** A sealer that uses only the newest version, even before that seals. Use it for secrets under which the cluster key itself leaves a host. */
+    public Sealer newestOnly() {
+        return new Sealer(keys, Versions.NEWEST, random);
+    }
+
+    /** The key at this moment. The same instance is returned until a renewal changes it, so a cache can tell that its entries are outdated. */
+    public ClusterKey key() {
+        return keys.get();
+    }
+
+    private SecretKey sealing() {
+        ClusterKey key = keys.get();
+        return versions == Versions.NEWEST
+                ? key.secrets().getLast()
+                : key.secrets().get(key.sealingPosition());
+    }
+
+    /** The versions that open, the newest first. */
+    private List<SecretKey> opening() {
+        ClusterKey key = keys.get();
+        List<SecretKey> all = key.secrets();
+        int oldest = switch (versions) {
+            case ALL -> 0;
+            case WITHOUT_FORMER -> key.sealingPosition();
+            case NEWEST -> all.size() - 1;
+        };
+        return all.subList(oldest, all.size()).reversed();
     }
 
     /** @param of the name of the secret's owner, which is needed again to open it */
@@ -48,7 +102,7 @@ public final class Sealer {
         byte[] out = new byte[head.length + MIN_BYTES + secret.length];
         int written = ByteBuffer.wrap(out).put(head).put(VERSION).put(nonce).position();
         try {
-            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, nonce, of);
+            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, sealing(), nonce, of);
             // The JDK takes fifty times as long for megabytes in one call, until it has compiled that call.
             for (int from = 0; from < secret.length; from += SLICE_BYTES) {
                 written += cipher.update(secret, from, Math.min(SLICE_BYTES, secret.length - from), out, written);
@@ -70,18 +124,31 @@ public final class Sealer {
         in.get(nonce);
         // Slices would only be gathered in a growing buffer, because the tag is checked first.
         byte[] secret = new byte[sealed.remaining() - MIN_BYTES];
-        cipher(Cipher.DECRYPT_MODE, nonce, of).doFinal(in, ByteBuffer.wrap(secret));
-        return secret;
+        for (Iterator<SecretKey> candidates = opening().iterator(); ; ) {
+            try {
+                cipher(Cipher.DECRYPT_MODE, candidates.next(), nonce, of)
+                        .doFinal(in.duplicate(), ByteBuffer.wrap(secret));
+                return secret;
+            } catch (AEADBadTagException e) {
+                if (!candidates.hasNext()) {
+                    throw e;
+                }
+            }
+        }
     }
 
-    /** A short text that differs between clusters and reveals nothing about the key. */
+    /** A short text that differs between clusters, stays the same through renewals, and reveals nothing about the key. */
     public String fingerprint() {
-        return HexFormat.of().formatHex(derive("fingerprint"), 0, 4);
+        return HexFormat.of().formatHex(derive(keys.get().secrets().getFirst(), "fingerprint"), 0, 4);
     }
 
-    /** Returns 32 secret bytes that are the same on every node, and that reveal nothing about the key or about those of another purpose. */
+    /** Returns 32 secret bytes that are the same on every node, and that reveal nothing about the key or about those of another purpose. A renewal changes them. */
     public byte[] derive(String purpose) {
-        return Hmacs.sign(Hmacs.SHA_256, clusterKey.getEncoded(), purpose.getBytes(StandardCharsets.US_ASCII));
+        return derive(sealing(), purpose);
+    }
+
+    private static byte[] derive(SecretKey key, String purpose) {
+        return Hmacs.sign(Hmacs.SHA_256, key.getEncoded(), purpose.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** A sealer whose key is {@linkplain #derive derived} for a purpose. */
@@ -89,9 +156,9 @@ public final class Sealer {
         return new Sealer(derive(purpose), random);
     }
 
-    private Cipher cipher(int mode, byte[] nonce, String of) throws GeneralSecurityException {
+    private static Cipher cipher(int mode, SecretKey key, byte[] nonce, String of) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(CIPHER);
-        cipher.init(mode, clusterKey, new GCMParameterSpec(TAG_BITS, nonce));
+        cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD(of.getBytes(StandardCharsets.UTF_8));
         return cipher;
     }

@@ -137,7 +137,7 @@ public final class RestoreSource implements Closeable {
         if (key == null) {
             throw new DamagedException("the backup lacks the cluster's key");
         }
-        if (key.length != ClusterKey.BYTES) {
+        if (ClusterKey.parse(key).isEmpty()) {
             throw new DamagedException(BackupSource.CLUSTER_KEY + " in the backup is damaged");
         }
         return ClusterKey.of(key);

@@ -18,7 +18,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.metaserver.join.AuthorityDocument;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -51,7 +51,7 @@ public final class SeedKeeper {
     private final DiskBackupWorker.Parts parts;
     private final DiskBackupWorker writer;
     private final HostSurvey hosts;
-    private final ClusterKey clusterKey;
+    private final LiveClusterKey clusterKey;
     private final Map<DiskId, Visit> visits = new ConcurrentHashMap<>();
     private @Nullable ByteBuffer authority;
     private @Nullable Seed last;
@@ -62,7 +62,8 @@ public final class SeedKeeper {
 
     private record Visit(Wanted wanted, long millis) {}
 
-    public SeedKeeper(DiskBackupWorker.Parts parts, DiskBackupWorker writer, HostSurvey hosts, ClusterKey clusterKey) {
+    public SeedKeeper(
+            DiskBackupWorker.Parts parts, DiskBackupWorker writer, HostSurvey hosts, LiveClusterKey clusterKey) {
         this.parts = parts;
         this.writer = writer;
         this.hosts = hosts;
@@ -102,7 +103,7 @@ public final class SeedKeeper {
                 .version();
         Seed seed = unlessEqual(new Seed(
                 authority(),
-                ByteBuffer.wrap(clusterKey.bytes()),
+                ByteBuffer.wrap(clusterKey.get().bytes()),
                 version,
                 map,
                 CopyPlacement.copies(map),
@@ -238,9 +239,9 @@ public final class SeedKeeper {
 
     private ByteBuffer authority() throws BackupException {
         if (authority == null) {
-            authority = ByteBuffer.wrap(
-                    AuthorityDocument.open(parts.values().value(ValueNames.AUTHORITY), clusterKey, new SecureRandom())
-                            .encode());
+            authority = ByteBuffer.wrap(AuthorityDocument.open(
+                            parts.values().value(ValueNames.AUTHORITY), clusterKey.get(), new SecureRandom())
+                    .encode());
         }
         return authority;
     }

@@ -4,6 +4,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.deploy.config.StartException;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,8 +55,8 @@ record ClusterKeyFile(FileSystem keys) {
     }
 
     /** The job that repairs the file from memory. Stop it before the file is destroyed. */
-    Job job(ClusterKey key) {
-        return Job.every(JobKind.CLUSTER_KEY, INTERVAL, () -> repair(key)).firstAfter(Duration.ZERO);
+    Job job(LiveClusterKey key) {
+        return Job.every(JobKind.CLUSTER_KEY, INTERVAL, () -> repair(key.get())).firstAfter(Duration.ZERO);
     }
 
     void repair(ClusterKey key) throws IOException {

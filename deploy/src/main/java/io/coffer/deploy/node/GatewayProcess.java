@@ -13,6 +13,7 @@ import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.net.EventLoops;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.GatewayConfig;
@@ -113,7 +114,7 @@ public final class GatewayProcess implements RoleProcess {
             // lack.
             StartupRetry.until(
                     "no metaserver answers", () -> Optional.of(map.get()).filter(now -> now.revision() > 0));
-            ClusterKey key = intactKey(node, metadata);
+            LiveClusterKey key = new LiveClusterKey(intactKey(node, metadata));
             resources.add(scheduler.start(new ClusterKeyFile(node.keys()).job(key)));
             RoleContext context = node.context(
                     local.metadata(node.identity(), environment.removal(), metadata),
@@ -196,11 +197,11 @@ public final class GatewayProcess implements RoleProcess {
 
     /** A gateway that shares its process never gives up, because its failure would also end a metaserver and a dataserver that the cluster needs. */
     private static void apply(
-            DeclaredStart declared, RoleContext context, GatewayRole role, ClusterKey key, boolean sharesProcess)
+            DeclaredStart declared, RoleContext context, GatewayRole role, LiveClusterKey key, boolean sharesProcess)
             throws StartException, InterruptedException {
         for (long seconds = FIRST_PAUSE_SECONDS; ; seconds = Math.min(2 * seconds, LONGEST_PAUSE_SECONDS)) {
             try {
-                declared.apply(context, role.gateway(), key);
+                declared.apply(context, role.gateway(), key.get());
                 return;
             } catch (StartException e) {
                 if (!sharesProcess) {

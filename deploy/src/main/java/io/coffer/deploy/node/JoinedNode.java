@@ -20,6 +20,7 @@ import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.net.EventLoops;
 import io.coffer.common.relay.RelayClient;
+import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRenewal;
 import io.coffer.common.rpc.ClusterKeyClient;
@@ -29,6 +30,7 @@ import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -328,7 +330,7 @@ public final class JoinedNode implements AutoCloseable {
 
     /** The dependencies of a gateway on this node. */
     GatewayRole.Parts gatewayParts(
-            ChunkStores stores, Supplier<ClusterMap> map, String defaultPolicy, ClusterKey key, RootKeys rootKeys) {
+            ChunkStores stores, Supplier<ClusterMap> map, String defaultPolicy, LiveClusterKey key, RootKeys rootKeys) {
         return new GatewayRole.Parts(
                 stores,
                 map,
@@ -337,7 +339,8 @@ public final class JoinedNode implements AutoCloseable {
                 rootKeys,
                 directory,
                 new RelayClient(identity().node(), connector(), map, mapChanged),
-                () -> Optional.of(identity()));
+                () -> Optional.of(identity()),
+                RenewalDesk.NONE);
     }
 
     /** The metaservers to begin with. */

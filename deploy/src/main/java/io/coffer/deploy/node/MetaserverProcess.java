@@ -25,6 +25,7 @@ import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.Removal;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.backup.BackupSource;
@@ -103,11 +104,11 @@ public final class MetaserverProcess implements RoleProcess {
             ConfiguredToken.checkCluster(
                     config.node(), node.identity(), meta.storedMap().orElse(ClusterMap.EMPTY));
             checkRaftAddress(meta, node.identity().node(), raft);
-            ClusterKey key = node.clusterKey(
+            LiveClusterKey key = new LiveClusterKey(node.clusterKey(
                     candidate -> opensAuthority(meta, candidate, random),
                     environment.local().gatewayKeys(),
-                    reachedAt);
-            node.renewBy(storedAuthority(meta, key, random), random);
+                    reachedAt));
+            node.renewBy(storedAuthority(meta, key.get(), random), random);
             requireStillMember(node, meta, node.seedAddresses());
             meta.joinCluster(
                     new ClusterConfig(node.node(reachedAt, raft), node.seeds(), background()),
@@ -127,7 +128,7 @@ public final class MetaserverProcess implements RoleProcess {
             ClusterVersion.await(metadata, config.node().directory());
             DefaultPolicy policies = new DefaultPolicy(metadata);
             if (config.initialize()) {
-                found(node, key, policies, metadata, random);
+                found(node, key.get(), policies, metadata, random);
             }
             String policy = StartupRetry.until("the metadata groups have no leader", policies::read);
 
@@ -139,7 +140,7 @@ public final class MetaserverProcess implements RoleProcess {
                     config.gateway(),
                     node.gatewayParts(stores, map, policy, key, RootKeys.NONE),
                     new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> true));
-            this.made = rootKey(node, key, gateway.gateway(), metadata, environment.variables(), random);
+            this.made = rootKey(node, key.get(), gateway.gateway(), metadata, environment.variables(), random);
             HostKey hostKey = new HostKey(
                     node.node(reachedAt, raft), node.keys(), gateway.gateway().accounts(), random);
             resources.add(context.scheduler().start(hostKey.begin()));
@@ -158,7 +159,8 @@ public final class MetaserverProcess implements RoleProcess {
             BackupSource source = role.startBackups(
                     gateway,
                     List.of(config.node().directory()),
-                    () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())),
+                    () -> new TreeMap<>(
+                            Map.of(BackupSource.CLUSTER_KEY, key.get().bytes())),
                     (backup, states) -> ClusterRestore.Secrets.of(backup, states, context.random()));
             role.startDiskBackup(gateway, source, remote, key);
             this.admin = gateway.serveAdminOnly();

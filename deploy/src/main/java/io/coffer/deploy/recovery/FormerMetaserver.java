@@ -75,7 +75,7 @@ final class FormerMetaserver {
         try (BackupWriter writer = repository.write()) {
             ClusterPoint point = groups.addTo(writer, BackupSource.GROUPS, ProgramVersion.text());
             byte[] name = config.name().getBytes(StandardCharsets.UTF_8);
-            writer.add(BackupSource.CLUSTER_KEY, ClusterKey.BYTES, new ByteArrayInputStream(key.bytes()));
+            writer.add(BackupSource.CLUSTER_KEY, key.bytes().length, new ByteArrayInputStream(key.bytes()));
             writer.add(MARK, name.length, new ByteArrayInputStream(name));
             var _ = writer.finish(point);
         }

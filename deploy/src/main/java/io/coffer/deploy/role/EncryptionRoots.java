@@ -3,6 +3,7 @@ package io.coffer.deploy.role;
 import io.coffer.common.io.GivenFile;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.text.SecretText;
 import io.coffer.deploy.config.EncryptionConfig;
 import io.coffer.deploy.config.StartException;
@@ -55,11 +56,11 @@ public final class EncryptionRoots {
      *
      * @param builtIn the origin if none is configured
      */
-    public static RootKeys of(EncryptionConfig config, ClusterKey own, RootKeys.Origin builtIn, SecureRandom random)
+    public static RootKeys of(EncryptionConfig config, LiveClusterKey own, RootKeys.Origin builtIn, SecureRandom random)
             throws StartException {
         List<RootKey> keys = new ArrayList<>(given(config, random));
         RootKeys.Origin origin = keys.isEmpty() ? builtIn : RootKeys.Origin.OPERATOR;
-        keys.add(new LocalRootKey(own, random));
+        keys.add(new LocalRootKey(own.get(), random));
         return new RootKeys(keys, origin);
     }
 

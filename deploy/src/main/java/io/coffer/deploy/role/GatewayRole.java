@@ -8,8 +8,9 @@ import io.coffer.common.io.CloseStack;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.SmallFiles;
 import io.coffer.common.relay.Relay;
+import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.rpc.NodeIdentity;
-import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.deploy.config.EncryptionConfig;
 import io.coffer.deploy.config.GatewaySettings;
 import io.coffer.deploy.config.ProgramVersion;
@@ -49,7 +50,7 @@ public final class GatewayRole {
     private final BufferPool buffers;
     private final AuditTrail audit;
     private final Gateway gateway;
-    private final ClusterKey clusterKey;
+    private final LiveClusterKey clusterKey;
 
     /**
      * The dependencies that differ between processes.
@@ -63,11 +64,12 @@ public final class GatewayRole {
             ChunkStores stores,
             Supplier<ClusterMap> pushedMap,
             String defaultPolicy,
-            ClusterKey clusterKey,
+            LiveClusterKey clusterKey,
             RootKeys rootKeys,
             FileSystem home,
             Relay relay,
-            Supplier<Optional<NodeIdentity>> identity) {}
+            Supplier<Optional<NodeIdentity>> identity,
+            RenewalDesk renewals) {}
 
     /**
      * The inputs of the health checks.
@@ -119,6 +121,7 @@ public final class GatewayRole {
                         context.metrics()::scrape,
                         parts.pushedMap(),
                         () -> parts.identity().get().map(NodeIdentity::authority),
+                        parts.renewals(),
                         clock,
                         ThreadLocalRandom::current,
                         context.random()));

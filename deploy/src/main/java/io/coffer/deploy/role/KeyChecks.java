@@ -94,7 +94,9 @@ public record KeyChecks(List<AccessKey> secrets) {
 
     /** Whether the content of a file is the cluster's key. Metadata without secrets accept any key. */
     public boolean isClusterKey(byte[] content) {
-        return content.length == ClusterKey.BYTES && (secrets.isEmpty() || countOpened(ClusterKey.of(content)) > 0);
+        return ClusterKey.parse(content)
+                .filter(key -> secrets.isEmpty() || countOpened(key) > 0)
+                .isPresent();
     }
 
     public long countOpened(ClusterKey key) {

@@ -4,7 +4,7 @@ import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.backup.BackupProof;
 import io.coffer.deploy.backup.BackupShelf;
@@ -100,7 +100,7 @@ public final class MetaserverRole {
     }
 
     /** Starts to keep the backup on the data disks of a cluster. */
-    public void startDiskBackup(GatewayRole admin, BackupSource source, RemoteChunkStores stores, ClusterKey key) {
+    public void startDiskBackup(GatewayRole admin, BackupSource source, RemoteChunkStores stores, LiveClusterKey key) {
         DiskBackups values = admin.gateway().diskBackups();
         DiskBackupWorker.Parts parts =
                 new DiskBackupWorker.Parts(source, values, admin.gateway().backups(), stores, map, context.clock());
@@ -110,7 +110,7 @@ public final class MetaserverRole {
                 values,
                 context.metadata().changes(),
                 admin.gateway()::nodeSettings,
-                new LocalRootKey(key, context.random()).name());
+                new LocalRootKey(key.get(), context.random()).name());
         context.resources().add(context.scheduler().start(new SeedKeeper(parts, writer, hosts, key).job()));
     }
 

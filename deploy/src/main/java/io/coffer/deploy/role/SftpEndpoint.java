@@ -1,7 +1,7 @@
 package io.coffer.deploy.role;
 
 import io.coffer.common.config.HostPort;
-import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.deploy.config.SftpConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.gateway.Gateway;
@@ -22,7 +22,7 @@ public final class SftpEndpoint {
     private SftpEndpoint() {}
 
     /** Returns the address at which it listens. */
-    static Optional<HostPort> open(SftpConfig config, Gateway gateway, ClusterKey clusterKey, RoleContext context)
+    static Optional<HostPort> open(SftpConfig config, Gateway gateway, LiveClusterKey clusterKey, RoleContext context)
             throws StartException {
         HostPort address = config.address().orElse(null);
         if (address == null) {

@@ -10,7 +10,9 @@ import io.coffer.common.io.CloseStack;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.relay.Relay;
+import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.DataServer;
 import io.coffer.dataserver.repair.RepairEngine;
@@ -77,7 +79,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private final List<AbsentDirectory> hung;
     private final DataServer data;
     private final AuditTrail auditTrail;
-    private final ClusterKey key;
+    private final LiveClusterKey key;
     private final DirectoryDrains drains;
 
     /** Whether this start is a failover that has found no other directory, so that a further one for a drain would not either. */
@@ -142,7 +144,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             Optional<String> systemPlace = KeyPlaces.systemPlace(environment, identity.cluster());
             FoundKeys found = FoundKeys.in(directories.all(), systemPlace);
             StoreKeys storeKeys = openKeys(found, environment, accepted, failover.map(Failover::key), secure);
-            this.key = storeKeys.clusterKey();
+            this.key = new LiveClusterKey(storeKeys.clusterKey());
             RootKeys roots = EncryptionRoots.of(config.encryption(), key, RootKeys.Origin.SINGLE_NODE, secure);
             this.root = storeKeys.findRoot(environment, meta.client(), secure);
             madeRoot = madeCredentials().filter(_ -> isNew);
@@ -201,7 +203,15 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                     context,
                     config.gateway(),
                     new GatewayRole.Parts(
-                            stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Relay.NONE, Optional::empty),
+                            stores,
+                            () -> ClusterMap.EMPTY,
+                            policy,
+                            key,
+                            roots,
+                            home,
+                            Relay.NONE,
+                            Optional::empty,
+                            RenewalDesk.NONE),
                     new GatewayRole.Health(
                             () -> MetaserverRole.notReady(meta).or(declared::notReady), drains::hasAllCopies));
             this.auditTrail = gateway.audit();
@@ -240,7 +250,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             directories.founded();
             metaserver.startBackups(gateway, paths, storeKeys::belongings, StoreRestore::verify);
             this.endpoints = gateway.listen(storeKeys.files(), AbsentDirectory::withDeadline);
-            declared.apply(context, gateway.gateway(), key);
+            declared.apply(context, gateway.gateway(), key.get());
             gateway.logStartNotes();
             // Last, because a start that fails is repeated with the same records.
             failover.map(Failover::audit).ifPresent(auditTrail::continueFrom);
@@ -391,8 +401,8 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         ServerConfig same = config.withDirectories(paths)
                 .withS3(new HostPort(config.s3().address().host(), s3().getPort()))
                 .withAdmin(new HostPort(config.admin().address().host(), admin().getPort()));
-        Failover failover =
-                new Failover(metadataDirectory, metadata.copySet().complete(), data.returns(), hung, auditTrail, key);
+        Failover failover = new Failover(
+                metadataDirectory, metadata.copySet().complete(), data.returns(), hung, auditTrail, key.get());
         return failover.startWhenPossible(
                 paths, () -> start(same, environment, AcceptedLosses.NONE, Optional.of(failover)));
     }

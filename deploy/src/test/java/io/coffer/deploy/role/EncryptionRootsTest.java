@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.deploy.config.EncryptionConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.config.VaultConfig;
@@ -82,11 +83,12 @@ class EncryptionRootsTest {
     @Test
     void theBuiltInKeyComesAfterThoseOfTheOperator() throws Exception {
         ClusterKey own = ClusterKey.make(random);
-        RootKeys alone = EncryptionRoots.of(new EncryptionConfig(), own, RootKeys.Origin.CLUSTER, random);
+        RootKeys alone =
+                EncryptionRoots.of(new EncryptionConfig(), new LiveClusterKey(own), RootKeys.Origin.CLUSTER, random);
         assertThat(alone.keys()).hasSize(1);
         assertThat(alone.origin()).isEqualTo(RootKeys.Origin.CLUSTER);
-        RootKeys both =
-                EncryptionRoots.of(config(key(1), "", List.of(), NO_VAULT), own, RootKeys.Origin.CLUSTER, random);
+        RootKeys both = EncryptionRoots.of(
+                config(key(1), "", List.of(), NO_VAULT), new LiveClusterKey(own), RootKeys.Origin.CLUSTER, random);
         assertThat(both.keys()).hasSize(2);
         assertThat(both.keys().getLast().name())
                 .isEqualTo(alone.keys().getFirst().name());

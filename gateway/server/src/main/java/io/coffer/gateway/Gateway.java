@@ -13,6 +13,7 @@ import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.browser.ClientAddresses;
@@ -115,6 +116,7 @@ public final class Gateway implements Measured {
             Supplier<String> metrics,
             Supplier<ClusterMap> map,
             Supplier<Optional<X509Certificate>> authority,
+            RenewalDesk renewals,
             InstantSource clock,
             Supplier<RandomGenerator> random,
             SecureRandom secrets) {}

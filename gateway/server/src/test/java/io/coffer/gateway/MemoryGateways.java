@@ -9,6 +9,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.RequestSigner;
@@ -139,6 +140,7 @@ public final class MemoryGateways implements AutoCloseable {
                         () -> "",
                         () -> ClusterMap.EMPTY,
                         Optional::empty,
+                        RenewalDesk.NONE,
                         clock,
                         ThreadLocalRandom::current,
                         random));

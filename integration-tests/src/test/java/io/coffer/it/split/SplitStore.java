@@ -22,6 +22,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
@@ -206,6 +207,7 @@ final class SplitStore implements AutoCloseable {
                         () -> "",
                         () -> ClusterMap.EMPTY,
                         Optional::empty,
+                        RenewalDesk.NONE,
                         clock,
                         ThreadLocalRandom::current,
                         random));

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
@@ -33,7 +34,7 @@ public final class AuthorityDocument {
     private final WallClock clock;
     private final SecureRandom random;
 
-    public AuthorityDocument(MetadataClient metadata, ClusterKey key, WallClock clock, SecureRandom random) {
+    public AuthorityDocument(MetadataClient metadata, LiveClusterKey key, WallClock clock, SecureRandom random) {
         this.metadata = metadata;
         this.sealer = key.sealer(random);
         this.clock = clock;

@@ -11,6 +11,7 @@ import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
 import java.security.KeyPair;
@@ -122,7 +123,7 @@ public final class FirstMetaserver {
         if (authority.isEmpty()) {
             return;
         }
-        new AuthorityDocument(metadata, clusterKey, clock, random).store(authority.get(), TIMEOUT);
+        new AuthorityDocument(metadata, new LiveClusterKey(clusterKey), clock, random).store(authority.get(), TIMEOUT);
         keys.delete(AUTHORITY_FILE);
         keys.syncDirectory("");
         LOG.info("stored the certificate authority in the system group");

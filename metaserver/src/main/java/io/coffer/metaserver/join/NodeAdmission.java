@@ -21,6 +21,7 @@ import io.coffer.common.rpc.HostCheck;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.WallClock;
 import java.nio.ByteBuffer;
 import java.security.PublicKey;
@@ -47,7 +48,7 @@ public final class NodeAdmission implements Admissions {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAdmission.class);
 
     private final MetadataClient metadata;
-    private final ClusterKey clusterKey;
+    private final LiveClusterKey clusterKey;
     private final AuthorityDocument authority;
     private final Duration life;
     private final WallClock clock;
@@ -55,7 +56,7 @@ public final class NodeAdmission implements Admissions {
 
     /** @param life the lifetime of the certificates that it issues */
     public NodeAdmission(
-            MetadataClient metadata, ClusterKey clusterKey, Duration life, WallClock clock, SecureRandom random) {
+            MetadataClient metadata, LiveClusterKey clusterKey, Duration life, WallClock clock, SecureRandom random) {
         this.metadata = metadata;
         this.clusterKey = clusterKey;
         this.authority = new AuthorityDocument(metadata, clusterKey, clock, random);
@@ -188,7 +189,7 @@ public final class NodeAdmission implements Admissions {
     /** Dataservers move sealed bytes only. */
     private Optional<ClusterKey> keyFor(Node.Role role) {
         return switch (role) {
-            case METASERVER, GATEWAY -> Optional.of(clusterKey);
+            case METASERVER, GATEWAY -> Optional.of(clusterKey.get());
             case DATASERVER -> Optional.empty();
         };
     }

@@ -17,7 +17,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.rpc.CertificateAuthority;
-import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,12 +43,16 @@ public final class SharedCertificate {
 
     private final TimedCalls<MetadataUnavailableException> calls;
     private final Supplier<ClusterMap> map;
-    private final ClusterKey key;
+    private final LiveClusterKey key;
     private final WallClock clock;
     private final SecureRandom random;
 
     public SharedCertificate(
-            MetadataClient metadata, Supplier<ClusterMap> map, ClusterKey key, WallClock clock, SecureRandom random) {
+            MetadataClient metadata,
+            Supplier<ClusterMap> map,
+            LiveClusterKey key,
+            WallClock clock,
+            SecureRandom random) {
         this.calls = TimedCalls.of(metadata, clock, random, TIMEOUT);
         this.map = map;
         this.key = key;
@@ -129,6 +133,6 @@ public final class SharedCertificate {
 
     private CertificateAuthority authority() throws MetadataUnavailableException {
         return AuthorityDocument.open(
-                NamedValue.ofBytes(calls, ValueNames.AUTHORITY).read().value(), key, random);
+                NamedValue.ofBytes(calls, ValueNames.AUTHORITY).read().value(), key.get(), random);
     }
 }

@@ -11,6 +11,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.join.FirstMetaserver.Founded;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -35,7 +36,7 @@ final class FirstMetaserverCrashTest {
     }
 
     private CertificateAuthority authority(Founded founded) throws Exception {
-        return new AuthorityDocument(group, founded.clusterKey(), WallClock.SYSTEM, random)
+        return new AuthorityDocument(group, new LiveClusterKey(founded.clusterKey()), WallClock.SYSTEM, random)
                 .read()
                 .get();
     }

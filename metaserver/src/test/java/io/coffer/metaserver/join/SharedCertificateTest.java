@@ -11,6 +11,7 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ final class SharedCertificateTest {
 
     @BeforeEach
     void storeTheAuthority() throws Exception {
-        new AuthorityDocument(metadata, key, WallClock.SYSTEM, random)
+        new AuthorityDocument(metadata, new LiveClusterKey(key), WallClock.SYSTEM, random)
                 .store(
                         CertificateAuthority.make(new ClusterId(new UUID(1, 1)), Instant.now(), random),
                         Duration.ofMinutes(1));
@@ -57,7 +58,7 @@ final class SharedCertificateTest {
 
     private void issue(SharedAddresses shared) throws Exception {
         metadata.given().document(ValueNames.SHARED_ADDRESSES, shared.encode());
-        new SharedCertificate(metadata, () -> map, key, WallClock.SYSTEM, random).issue();
+        new SharedCertificate(metadata, () -> map, new LiveClusterKey(key), WallClock.SYSTEM, random).issue();
     }
 
     private DocumentReply issueFor(SharedAddresses shared) throws Exception {

@@ -17,6 +17,7 @@ import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.Ticker;
@@ -67,7 +68,8 @@ final class JoinCluster implements AutoCloseable {
                 Ticker.SYSTEM);
         server.awaitLeaders(PATIENCE);
         first.handOver(server.client(), founded.clusterKey());
-        NodeAdmission admission = new NodeAdmission(server.client(), founded.clusterKey(), NODE_LIFE, time, random);
+        NodeAdmission admission =
+                new NodeAdmission(server.client(), new LiveClusterKey(founded.clusterKey()), NODE_LIFE, time, random);
         var builder = Grpc.newServerBuilderForPort(0, new ClusterTls(founded::identity).joinableServer());
         for (ServerInterceptor interceptor : interceptors) {
             builder.intercept(interceptor);

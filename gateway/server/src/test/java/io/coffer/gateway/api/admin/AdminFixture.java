@@ -18,6 +18,7 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.relay.Relay;
+import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.Wiring;
@@ -144,6 +145,7 @@ abstract class AdminFixture {
                     () -> scraped,
                     () -> ClusterMap.EMPTY,
                     () -> authority,
+                    RenewalDesk.NONE,
                     clock,
                     () -> random,
                     new SecureRandom()));

@@ -6,6 +6,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.auth.AuthSettings;
@@ -128,6 +129,7 @@ abstract class DeliveryFixture {
                         () -> "",
                         () -> ClusterMap.EMPTY,
                         Optional::empty,
+                        RenewalDesk.NONE,
                         () -> Instant.ofEpochMilli(now),
                         ThreadLocalRandom::current,
                         random));

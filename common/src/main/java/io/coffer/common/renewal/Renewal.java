@@ -1,0 +1,166 @@
+package io.coffer.common.renewal;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.value.SystemGroupCalls;
+import io.coffer.proto.rpc.RenewalMessages;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The last renewal, as the named value {@code renewal} has it. It has no secret, and decides nothing about trust: until the step
+ * {@link RenewalStep#DISTRUST} is over, a holder of the former authority can write it.
+ *
+ * @param driver the metaserver that has the new secrets and leads through the steps
+ * @param driverAddress empty in a single-node deployment
+ * @param step the step that is under way
+ * @param problem the reason why the step cannot end; empty if it only takes time
+ * @param secretsRenewedMillis the end of the last renewal of all secrets, which may be an earlier one; 0 if there was none
+ */
+public record Renewal(
+        UUID id,
+        Scope scope,
+        NodeId driver,
+        String driverAddress,
+        List<Member> members,
+        RenewalStep step,
+        String problem,
+        long begunMillis,
+        long stepMillis,
+        long secretsRenewedMillis) {
+
+    public Renewal {
+        members = List.copyOf(members);
+    }
+
+    /** The secrets that a renewal replaces. The names are stored. */
+    public enum Scope {
+        /** All secrets of a cluster. */
+        CLUSTER(RenewalStep.values()),
+
+        /** Only the certificate authority, because it expires. */
+        AUTHORITY(RenewalStep.TRUST, RenewalStep.PRESENT, RenewalStep.DISTRUST, RenewalStep.DONE),
+
+        /** All secrets of a single node, which has no authority and no backup on its data disks. */
+        SINGLE_NODE(Arrays.stream(RenewalStep.values())
+                .filter(step -> step == RenewalStep.PREPARED
+                        || (step.isAfter(RenewalStep.SHARE_KEY) && step != RenewalStep.BACKUP))
+                .toArray(RenewalStep[]::new));
+
+        private final List<RenewalStep> steps;
+
+        Scope(RenewalStep... steps) {
+            this.steps = List.of(steps);
+        }
+
+        public List<RenewalStep> steps() {
+            return steps;
+        }
+    }
+
+    /**
+     * A trusted node.
+     *
+     * @param from the name or address from which it must call the driver
+     * @param fingerprint that of its new key, which the node also logs; empty before it has one
+     * @param awaited whether the present step waits for it
+     */
+    public record Member(NodeId node, String from, String fingerprint, boolean awaited) {
+        public static Member trusted(NodeId node, String from) {
+            return new Member(node, from, "", false);
+        }
+    }
+
+    public static <X extends Exception> NamedValue<Optional<Renewal>, X> stored(SystemGroupCalls<X> calls) {
+        return new NamedValue<>(
+                calls,
+                ValueNames.RENEWAL,
+                Optional.empty(),
+                bytes -> bytes.hasRemaining() ? Optional.of(decode(bytes)) : Optional.empty(),
+                value -> value.map(Renewal::encode).orElse(ByteBuffer.allocate(0)));
+    }
+
+    /** Whether it has begun to change the store, and has not finished. */
+    public boolean isRunning() {
+        return step != RenewalStep.PREPARED && step != RenewalStep.DONE;
+    }
+
+    /** Whether stolen credentials may still work, so that no join, outside backup or new recovery key may give the new secrets away. */
+    public boolean withholdsSecrets() {
+        return isRunning() && !step.isAfter(RenewalStep.CREDENTIALS);
+    }
+
+    public boolean trusts(NodeId node) {
+        return members.stream().anyMatch(member -> member.node.equals(node));
+    }
+
+    /** The value at the start of the following step. */
+    public Renewal advanced(long nowMillis) {
+        RenewalStep next = scope.steps.get(scope.steps.indexOf(step) + 1);
+        long renewed = next == RenewalStep.DONE && scope != Scope.AUTHORITY ? nowMillis : secretsRenewedMillis;
+        return new Renewal(id, scope, driver, driverAddress, members, next, "", begunMillis, nowMillis, renewed);
+    }
+
+    public Renewal with(List<Member> now, String obstacle) {
+        return new Renewal(
+                id, scope, driver, driverAddress, now, step, obstacle, begunMillis, stepMillis, secretsRenewedMillis);
+    }
+
+    public ByteBuffer encode() {
+        return ByteBuffer.wrap(toMessage().toByteArray());
+    }
+
+    public RenewalMessages.Renewal toMessage() {
+        RenewalMessages.Renewal.Builder message = RenewalMessages.Renewal.newBuilder()
+                .setId(IdCodec.encode(id))
+                .setScope(scope.name())
+                .setDriver(IdCodec.encode(driver))
+                .setDriverAddress(driverAddress)
+                .setStep(step.name())
+                .setProblem(problem)
+                .setBegunMillis(begunMillis)
+                .setStepMillis(stepMillis)
+                .setSecretsRenewedMillis(secretsRenewedMillis);
+        members.forEach(member -> message.addMembersBuilder()
+                .setNode(IdCodec.encode(member.node))
+                .setFrom(member.from)
+                .setFingerprint(member.fingerprint)
+                .setAwaited(member.awaited));
+        return message.build();
+    }
+
+    public static Renewal decode(ByteBuffer bytes) {
+        try {
+            return fromMessage(RenewalMessages.Renewal.parseFrom(ByteString.copyFrom(bytes.duplicate())));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the stored renewal is damaged", e);
+        }
+    }
+
+    public static Renewal fromMessage(RenewalMessages.Renewal message) {
+        return new Renewal(
+                IdCodec.uuid(message.getId()),
+                Scope.valueOf(message.getScope()),
+                IdCodec.node(message.getDriver()),
+                message.getDriverAddress(),
+                message.getMembersList().stream()
+                        .map(member -> new Member(
+                                IdCodec.node(member.getNode()),
+                                member.getFrom(),
+                                member.getFingerprint(),
+                                member.getAwaited()))
+                        .toList(),
+                RenewalStep.valueOf(message.getStep()),
+                message.getProblem(),
+                message.getBegunMillis(),
+                message.getStepMillis(),
+                message.getSecretsRenewedMillis());
+    }
+}

@@ -1,0 +1,31 @@
+package io.coffer.common.renewal;
+
+/** The steps of a renewal, in their order. A step begins when every trusted node has finished the one before it. The names are stored. */
+public enum RenewalStep {
+    PREPARED("wait until the operator has saved the new keys"),
+    TRUST("give each node a new key and certificate"),
+    PRESENT("move all connections to the new certificates"),
+    DISTRUST("refuse the former authority"),
+    SHARE_KEY("hand out the new cluster key"),
+    USE_KEY("seal with the new cluster key, and end all sessions"),
+    CREDENTIALS("replace the root key and the keys of operators and hosts, and end the join lines"),
+    MASTER_KEYS("rotate the master keys"),
+    RESEAL("seal the stored secrets again"),
+    BACKUP("write the backup on the data disks with the new recovery key"),
+    DONE("finish");
+
+    private final String words;
+
+    RenewalStep(String words) {
+        this.words = words;
+    }
+
+    /** A phrase that can follow "to". */
+    public String words() {
+        return words;
+    }
+
+    public boolean isAfter(RenewalStep other) {
+        return compareTo(other) > 0;
+    }
+}
