@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -134,6 +135,20 @@ public final class Sealer {
                     throw e;
                 }
             }
+        }
+    }
+
+    /**
+     * Seals a secret of a former version again. Empty if the sealing version or a later one opens it.
+     *
+     * @throws GeneralSecurityException if no version opens it
+     */
+    public Optional<ByteBuffer> reseal(String of, ByteBuffer sealed) throws GeneralSecurityException {
+        try {
+            withoutFormerVersions().open(of, sealed);
+            return Optional.empty();
+        } catch (AEADBadTagException _) {
+            return Optional.of(seal(of, open(of, sealed)));
         }
     }
 

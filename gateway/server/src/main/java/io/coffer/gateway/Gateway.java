@@ -11,6 +11,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.renewal.RenewalDesk;
@@ -56,7 +57,9 @@ import io.coffer.gateway.store.extent.StandInRounds;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.metadata.RequestDeadline;
+import io.coffer.gateway.store.metadata.Resealer;
 import io.coffer.gateway.store.metadata.WorkAssignment;
 import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.peer.Peers;
@@ -80,6 +83,7 @@ import java.util.random.RandomGenerator;
 public final class Gateway implements Measured {
     private final MetricSet metrics = new MetricSet();
     private final Sources sources;
+    private final Resealing resealing;
 
     final StoreLayer store;
     final AccessLayer access;
@@ -168,6 +172,8 @@ public final class Gateway implements Measured {
         this.features = new FeatureLayer(settings, parts, store, access);
         this.api = new ApiLayer(settings, parts, store, access, features);
         this.sources = parts.federation();
+        this.resealing =
+                new Resealing(new Resealer(store.metadata, parts.sealer().sealer()), store, access, features);
         List.of(
                         store.metadata,
                         store.places,
@@ -316,6 +322,18 @@ public final class Gateway implements Measured {
     /** The keys and the state of the backup on the data disks. */
     public DiskBackups diskBackups() {
         return features.diskBackups;
+    }
+
+    /**
+     * Seals the stored secrets with the version of the cluster key that seals now, and blocks until that is done. All nodes must seal with that
+     * version already. It needs no jobs and no encryption key, and a repetition writes nothing.
+     */
+    public void resealSecrets() throws RequestException {
+        try {
+            resealing.run();
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
     }
 
     /** Asks all nodes for their settings. */

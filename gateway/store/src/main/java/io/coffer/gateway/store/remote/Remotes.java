@@ -9,6 +9,7 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.OutboundGuard;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -124,6 +125,12 @@ public final class Remotes implements AutoCloseable {
     public void remove(String name) throws RefusedException, RequestException {
         stored.update(remotes -> without(remotes, name));
         cached = null;
+    }
+
+    public void reseal(Resealer resealer) throws RefusedException, RequestException {
+        stored.update(remotes -> remotes.stream()
+                .map(remote -> remote.withSealed(resealer.text(sealedFor(remote), remote.sealed())))
+                .toList());
     }
 
     private static List<Remote> without(List<Remote> remotes, String name) {

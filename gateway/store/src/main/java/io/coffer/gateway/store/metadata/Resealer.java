@@ -1,0 +1,56 @@
+package io.coffer.gateway.store.metadata;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.error.RequestException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Seals stored secrets with the version of the cluster key that seals now. A secret that is empty or has that version already is returned as it is,
+ * so a caller writes only a value that differs. The same goes for one that no version opens, which is logged. Thread-safe.
+ */
+public record Resealer(MetadataService metadata, Sealer sealer) {
+    private static final Logger LOG = LoggerFactory.getLogger(Resealer.class);
+
+    /** @param of the text that the secret is sealed for */
+    public ByteBuffer bytes(String of, ByteBuffer sealed) {
+        try {
+            return sealed.hasRemaining() ? sealer.reseal(of, sealed).orElse(sealed) : sealed;
+        } catch (GeneralSecurityException _) {
+            logSkipped(of);
+            return sealed;
+        }
+    }
+
+    /** The same for a secret that is stored in Base64. */
+    public String text(String of, String sealed) {
+        ByteBuffer before;
+        try {
+            before = ByteBuffer.wrap(Base64.getDecoder().decode(sealed));
+        } catch (IllegalArgumentException _) {
+            logSkipped(of);
+            return sealed;
+        }
+        ByteBuffer after = bytes(of, before);
+        return after.equals(before)
+                ? sealed
+                : StandardCharsets.US_ASCII
+                        .decode(Base64.getEncoder().encode(after))
+                        .toString();
+    }
+
+    /** Replaces a named value that is one secret, sealed for the value's name. */
+    public void value(String name) throws RefusedException, RequestException {
+        NamedValue.ofBytes(metadata, name).update(stored -> bytes(name, stored));
+    }
+
+    private static void logSkipped(String of) {
+        LOG.warn("no version of the cluster key opens the secret of '{}', so it stays as it is", of);
+    }
+}
