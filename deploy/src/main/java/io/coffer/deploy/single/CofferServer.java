@@ -144,7 +144,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             Optional<String> systemPlace = KeyPlaces.systemPlace(environment, identity.cluster());
             FoundKeys found = FoundKeys.in(directories.all(), systemPlace);
             StoreKeys storeKeys = openKeys(found, environment, accepted, failover.map(Failover::key), secure);
-            this.key = new LiveClusterKey(storeKeys.clusterKey());
+            this.key = storeKeys.live();
             RootKeys roots = EncryptionRoots.of(config.encryption(), key, RootKeys.Origin.SINGLE_NODE, secure);
             this.root = storeKeys.findRoot(environment, meta.client(), secure);
             madeRoot = madeCredentials().filter(_ -> isNew);
@@ -272,14 +272,15 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             AcceptedLosses accepted,
             Optional<ClusterKey> known,
             SecureRandom random)
-            throws StartException, IOException {
+            throws StartException, IOException, RequestException {
         StoreDirectory holder = directories.first();
         String settings = config + " " + environment.values();
         StoreKeys.Start start = new StoreKeys.Start(
                 holder,
                 directories.all().stream().filter(other -> other != holder).toList(),
                 found,
-                name -> settings.contains(StoreDirectory.KEYS + "/" + name));
+                name -> settings.contains(StoreDirectory.KEYS + "/" + name),
+                CustodyRecord.neededVersion(metadata.client()));
         if (directories.isNew()) {
             return StoreKeys.withNewKey(start, ClusterKey.make(random));
         }

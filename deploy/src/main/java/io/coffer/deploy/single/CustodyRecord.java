@@ -6,6 +6,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.value.KeyCustody;
 import io.coffer.common.metadata.value.KeyCustody.Holding;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -32,19 +33,29 @@ final class CustodyRecord {
     private KeyCustody stored;
     private long generation;
     private String whyWhole;
+    private String sealing;
     private boolean allowed;
 
     /** @param earlier the disks from before this start, which have had the whole key if there is no record yet */
     CustodyRecord(MetadataClient client, Set<DiskId> earlier) throws RequestException {
-        this.value =
-                KeyCustody.in(new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT));
+        this.value = valueIn(client);
         this.stored = value.read().value();
         this.disks = new HashMap<>(stored.disks());
         this.generation = stored.generation();
         this.whyWhole = stored.whyWhole();
+        this.sealing = stored.sealing();
         if (stored.equals(KeyCustody.NONE)) {
             earlier.forEach(disk -> disks.put(disk, Holding.UNKNOWN));
         }
+    }
+
+    private static NamedValue<KeyCustody, RequestException> valueIn(MetadataClient client) {
+        return KeyCustody.in(new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT));
+    }
+
+    /** The fingerprint of a version that the cluster key must have to open all of these metadata; empty before the first renewal. */
+    static String neededVersion(MetadataClient client) throws RequestException {
+        return valueIn(client).read().value().sealing();
     }
 
     /** The highest generation that any disk has had. */
@@ -64,11 +75,14 @@ final class CustodyRecord {
         }
     }
 
-    void note(KeyShares.Arrangement arrangement, List<DiskId> placed) {
+    /** Returns whether the metadata have the note. */
+    boolean note(KeyShares.Arrangement arrangement, ClusterKey key, List<DiskId> placed) {
+        sealing = key.sealing().equals(key.first()) ? "" : KeyVersions.fingerprint(key);
         generation = arrangement.generation();
         whyWhole = arrangement.whyWhole();
         placed.forEach(disk -> disks.put(disk, new Holding(generation, of(disk).hadWholeKey(), false)));
         write();
+        return stored.equals(present());
     }
 
     void noteErased(DiskId disk) {
@@ -80,8 +94,12 @@ final class CustodyRecord {
         return disks.getOrDefault(disk, NEW);
     }
 
+    private KeyCustody present() {
+        return new KeyCustody(generation, whyWhole, sealing, disks);
+    }
+
     private void write() {
-        KeyCustody next = new KeyCustody(generation, whyWhole, disks);
+        KeyCustody next = present();
         if (allowed && !next.equals(stored)) {
             try {
                 stored = value.update(_ -> next).value();

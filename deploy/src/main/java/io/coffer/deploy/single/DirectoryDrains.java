@@ -82,6 +82,14 @@ final class DirectoryDrains {
         }
     }
 
+    /** Whether a directory has all metadata, or the set of copies does not tell. */
+    boolean mayHaveMetadata(StoreDirectory directory) {
+        String path = directory.pathOf(StoreDirectory.META);
+        return copies().map(all ->
+                        all.stream().anyMatch(copy -> copy.path().equals(path) && copy.role() != CopySet.Role.BEHIND))
+                .orElse(true);
+    }
+
     /** Whether every directory that is not drained has all metadata. */
     boolean hasAllCopies() {
         Set<String> drained = emptied.stream()

@@ -4,7 +4,6 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -81,9 +80,10 @@ final class FoundKeys {
         Set<String> opened = new HashSet<>();
         for (KeyShare one : shares) {
             for (KeyShare other : shares) {
-                if (one.generation() == other.generation() && !opened.contains(one.fingerprint())) {
+                String arrangement = one.generation() + " " + one.fingerprint();
+                if (one.generation() == other.generation() && !opened.contains(arrangement)) {
                     one.openWith(other).ifPresent(key -> {
-                        opened.add(one.fingerprint());
+                        opened.add(arrangement);
                         all.add(key.bytes());
                     });
                 }
@@ -99,8 +99,7 @@ final class FoundKeys {
 
     /** Whether a directory has a share of this key. */
     boolean hasShareOf(ClusterKey key) {
-        String fingerprint = key.sealer(new SecureRandom()).fingerprint();
-        return shares.stream().anyMatch(share -> share.fingerprint().equals(fingerprint));
+        return shares.stream().anyMatch(share -> KeyVersions.has(key, share.fingerprint()));
     }
 
     /** The system place that the newest share on the drives names. */

@@ -38,8 +38,13 @@ final class KeyKeeper {
      * @param placed the directories that have a disk and the key or a share, and may therefore have a copy of the metadata
      * @param leaving the drained directories that the key no longer depends on, with their disks
      * @param problems by the paths of the places that cannot be used
+     * @param current the paths of the directories that have the latest state of the key; empty until that is on record
      */
-    record Round(List<StoreDirectory> placed, Map<StoreDirectory, DiskId> leaving, Map<String, String> problems) {}
+    record Round(
+            List<StoreDirectory> placed,
+            Map<StoreDirectory, DiskId> leaving,
+            Map<String, String> problems,
+            List<String> current) {}
 
     /** The parts of the store that tell the state of its directories. */
     record Store(MetaServer meta, DataServer data, StoreDirectories directories, ClusterId cluster) {}
@@ -94,7 +99,7 @@ final class KeyKeeper {
                 mayShare,
                 Math.max(tolerated, KeyPlaces.tolerated(map)),
                 exposed -> record.noteExposed(disksAt(exposed, disks)));
-        record.note(now, disksAt(now.directories(), disks));
+        boolean recorded = record.note(now, places.key(), disksAt(now.directories(), disks));
         problems.putAll(places.failures());
         return new Round(
                 present.keySet().stream()
@@ -102,7 +107,8 @@ final class KeyKeeper {
                         .filter(directory -> disks.containsKey(directory.absolutePath()))
                         .toList(),
                 leaving,
-                problems);
+                problems,
+                recorded && now.key().equals(places.key()) ? now.directories() : List.of());
     }
 
     /**

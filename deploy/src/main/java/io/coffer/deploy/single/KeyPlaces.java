@@ -5,6 +5,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.hardware.Sysfs;
 import io.coffer.deploy.single.KeyShares.Arrangement;
@@ -153,6 +154,7 @@ final class KeyPlaces {
                 : whyWhole(drives, hasSystem, tolerated)
                         .or(() -> Optional.of("keys/root has no place outside the data drives: " + ADD_SYSTEM_PLACE)
                                 .filter(_ -> rootStays));
+        shares.follow(keys.clusterKey());
         Arrangement now = shares.arrange(directories, durable, rule, exposing);
         if (now.isShared() && !wasShared) {
             LOG.info("the cluster key is shared, so no drive alone has it");
@@ -207,6 +209,11 @@ final class KeyPlaces {
         } catch (IOException e) {
             return true;
         }
+    }
+
+    /** The state of the key that the places are to have. */
+    ClusterKey key() {
+        return keys.clusterKey();
     }
 
     /** The places that the last arrangement had to do without, with the reasons. */

@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
  * One place's share of the cluster key. It reveals nothing alone, and opens the key together with any other share of its generation. See
  * docs/internals/formats/key-shares.md.
  *
- * @param fingerprint that of the cluster key
+ * @param fingerprint that of the version of the cluster key that seals
  * @param directories the paths of the store's directories that got a share of this generation
  * @param system the path of the system place if that got one too, or else empty
  * @param own the random key of this place
@@ -47,7 +47,7 @@ record KeyShare(
         List<ByteBuffer> sealed = keys.stream()
                 .map(one -> one.sealer(random).seal(OWNER, key.bytes()))
                 .toList();
-        String fingerprint = key.sealer(random).fingerprint();
+        String fingerprint = KeyVersions.fingerprint(key);
         return IntStream.range(0, places)
                 .mapToObj(place -> new KeyShare(
                         generation,

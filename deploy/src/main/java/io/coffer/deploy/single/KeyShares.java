@@ -4,6 +4,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Nothing is destroyed before the new arrangement is durable in all its places. So either the former or the new one is complete.
  *   <li>A drive gets at most one share of a generation, and each generation has new random keys.
  *   <li>The whole key is written only where the rule forbids shares, and never to the system place.
- *   <li>Another key is never destroyed: its shares stay, and its file is kept under another name.
+ *   <li>Another key is never destroyed: its shares stay, and its file is kept under another name. That includes a later state of this key.
  *   <li>A copy of the store in other directories keeps its share in the system place.
  * </ol>
  */
@@ -40,9 +41,8 @@ final class KeyShares {
     private static final Logger LOG = LoggerFactory.getLogger(KeyShares.class);
     private static final String PROBE = ClusterKey.FILE + ".probe" + FileSystem.TEMPORARY_SUFFIX;
 
-    private final ClusterKey key;
     private final SecureRandom random;
-    private final String fingerprint;
+    private ClusterKey key;
 
     /** The reasons why places are left out, by path. Such a place must pass a test write before it counts again. */
     private final Map<String, String> failures = new TreeMap<>();
@@ -87,8 +87,9 @@ final class KeyShares {
     /**
      * @param generation 0 if the key is whole
      * @param directories the paths of the store's directories that have the key or a share
+     * @param key the state of the key that they have. It is an earlier one while the system place is full, but has all versions in use
      */
-    record Arrangement(long generation, String whyWhole, List<String> directories) {
+    record Arrangement(long generation, String whyWhole, List<String> directories, ClusterKey key) {
         boolean isShared() {
             return generation > 0;
         }
@@ -109,7 +110,14 @@ final class KeyShares {
         this.generation = generation;
         this.usedSystem = usedSystem;
         this.random = random;
-        this.fingerprint = key.sealer(random).fingerprint();
+    }
+
+    /** Has {@link #arrange} write a later state of the key. It gets a new generation, so no earlier share helps to open it. */
+    void follow(ClusterKey next) {
+        if (!next.equals(key)) {
+            key = next;
+            holders = List.of();
+        }
     }
 
     /**
@@ -179,27 +187,28 @@ final class KeyShares {
         }
         return found.getFirst().keySet().stream()
                 .filter(name -> found.stream().noneMatch(files -> files.containsKey(ClusterKey.FILE)))
-                .filter(name -> openKey(
+                .flatMap(name -> open(
                         found.stream()
                                 .map(files -> files.getOrDefault(name, new byte[0]))
                                 .toList(),
-                        drives + 1))
-                .map(name -> new Arrangement(KeyShare.generationOf(name), "", pathsOf(directories)))
+                        drives + 1)
+                        .filter(opened -> KeyVersions.covers(opened, KeyVersions.inUse(key)))
+                        .map(opened -> new Arrangement(KeyShare.generationOf(name), "", pathsOf(directories), opened))
+                        .stream())
                 .findFirst();
     }
 
-    /** Whether the contents are the intact shares of so many places, and belong together. */
-    private boolean openKey(List<byte[]> contents, int places) {
+    /** The key, if the contents are the intact shares of so many places, and belong together. */
+    private static Optional<ClusterKey> open(List<byte[]> contents, int places) {
         List<KeyShare> decoded = contents.stream()
                 .flatMap(content -> KeyShare.decode(content).stream())
                 .toList();
-        return decoded.size() == contents.size()
+        boolean belong = decoded.size() == contents.size()
                 && contents.stream().map(ByteBuffer::wrap).distinct().count() == places
                 && decoded.stream()
                         .skip(1)
-                        .allMatch(share -> share.openWith(decoded.getFirst())
-                                .filter(opened -> Arrays.equals(opened.bytes(), key.bytes()))
-                                .isPresent());
+                        .allMatch(share -> share.openWith(decoded.getFirst()).isPresent());
+        return belong ? decoded.getLast().openWith(decoded.getFirst()) : Optional.empty();
     }
 
     static boolean isApart(Place place, List<Place> others) {
@@ -250,7 +259,7 @@ final class KeyShares {
             }
         }
         usedSystem &= systemHolder.isPresent() || system.isEmpty();
-        return new Arrangement(whole ? 0 : generation, whyWhole.orElse(""), pathsOf(directories));
+        return new Arrangement(whole ? 0 : generation, whyWhole.orElse(""), pathsOf(directories), key);
     }
 
     /** Groups the paths of the places that are connected by a common file system or drive. */
@@ -345,7 +354,7 @@ final class KeyShares {
 
     /** A copied or restored store has the same id and key, and therefore the same system place. Only the directories tell them apart. */
     private boolean isOwn(KeyShare share, Place place) {
-        return share.fingerprint().equals(fingerprint)
+        return KeyVersions.has(key, share.fingerprint())
                 && !(place.isSystem() && Collections.disjoint(share.directories(), ownPaths));
     }
 
@@ -357,11 +366,16 @@ final class KeyShares {
         String name = currentFile();
         boolean isShare = !holders.isEmpty();
         byte[] whole = files.getOrDefault(ClusterKey.FILE, new byte[0]);
+        boolean isOther = whole.length > 0
+                && ClusterKey.parse(whole)
+                        .filter(found -> KeyVersions.covers(key, found))
+                        .isEmpty();
+        Sealer sealer = key.sealer(random);
         on(place, () -> {
             FileSystem keys = place.keys();
             place.prepare();
-            if (whole.length > 0 && !Arrays.equals(whole, key.bytes())) {
-                new KeyFiles(keys, key.sealer(random), _ -> isShare).replace(KeyFiles.REPLACED_KEY, whole);
+            if (isOther) {
+                new KeyFiles(keys, sealer, _ -> isShare).replace(KeyFiles.REPLACED_KEY, whole);
                 LOG.warn("keys/{} in {} was damaged, and is replaced", ClusterKey.FILE, place.path());
             }
             if (Arrays.equals(files.get(name), content)) {

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.io.IsolatedCalls;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
 import io.coffer.common.job.JobKind;
@@ -48,10 +49,10 @@ final class MetadataCopies implements AutoCloseable {
     private final Scheduler.Running job;
     private volatile boolean closed;
 
-    /** By directory, as of the last look, so that each is told once. Used by the one thread alone. */
-    private final Map<String, String> problems = new HashMap<>();
+    /** By directory, as of the last look, so that each is told once. Guarded by this. */
+    private final Map<String, String> problems = new TreeMap<>();
 
-    /** By directory, so that one that hangs does not keep the others from getting a copy. Used by the one thread alone. */
+    /** By directory, so that one that hangs does not keep the others from getting a copy. Guarded by this. */
     private final Map<String, IsolatedCalls> keeping = new HashMap<>();
 
     private final IsolatedCalls dropping = new IsolatedCalls("metadata-missing", DISK_PATIENCE);
@@ -84,12 +85,50 @@ final class MetadataCopies implements AutoCloseable {
         return directories.all().stream().filter(one -> one != holder).toList();
     }
 
-    private void keep() throws JobException {
+    private synchronized void keep() throws JobException {
+        keepAll();
+        if (!problems.isEmpty()) {
+            throw new JobException(problems.toString());
+        }
+    }
+
+    /**
+     * Changes the keys, and returns when they are durable in every directory from whose metadata the store could start. A drive that is away gets
+     * them when it returns.
+     *
+     * @throws IOException with a sentence for the operator. The change may have been made, and reaches the places when they work again
+     */
+    synchronized void store(PendingCalls.Action<IOException> change) throws IOException {
+        repairing.run(change);
+        KeyKeeper.Round round = keepAll();
+        for (StoreDirectory directory : directories.all()) {
+            String path = directory.absolutePath();
+            boolean hasKeys = round.current().contains(path) && !problems.containsKey(path);
+            if (!hasKeys && (directory == holder || drains.mayHaveMetadata(directory))) {
+                throw new IOException(whyNotStored(directory, round));
+            }
+        }
+    }
+
+    private String whyNotStored(StoreDirectory directory, KeyKeeper.Round round) {
+        if (!problems.isEmpty()) {
+            return "the new keys cannot be stored: "
+                    + problems.entrySet().stream()
+                            .map(one -> one.getKey() + ": " + one.getValue())
+                            .collect(Collectors.joining("; "));
+        }
+        return round.current().isEmpty()
+                ? "the new keys cannot be recorded in the metadata"
+                : directory.path()
+                        + " has a copy of the metadata, but gets no keys because its disk has failed: repair or unmount its drive";
+    }
+
+    private KeyKeeper.Round keepAll() {
         if (!others().isEmpty()) {
             dropMissingCopies();
         }
         Map<String, String> failed = new TreeMap<>();
-        KeyKeeper.Round round = new KeyKeeper.Round(List.of(), Map.of(), Map.of());
+        KeyKeeper.Round round = new KeyKeeper.Round(List.of(), Map.of(), Map.of(), List.of());
         try {
             round = keeper.keep();
             failed.putAll(round.problems());
@@ -112,9 +151,7 @@ final class MetadataCopies implements AutoCloseable {
         });
         problems.clear();
         problems.putAll(failed);
-        if (!failed.isEmpty()) {
-            throw new JobException(failed.toString());
-        }
+        return round;
     }
 
     private void dropMissingCopies() {

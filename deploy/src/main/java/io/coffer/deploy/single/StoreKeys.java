@@ -5,6 +5,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.SmallFiles;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.config.RootCredentials;
@@ -48,12 +49,15 @@ final class StoreKeys {
     private final StoreDirectory holder;
 
     private final KeyFiles files;
-    private final ClusterKey key;
+    private final LiveClusterKey live;
     private final Sealer sealer;
     private final boolean alone;
 
     /** Tells the files that a start reads by their paths, and that must therefore stay plain. */
     private final Predicate<String> isConfigured;
+
+    /** The state of the cluster key that its places are to have. It is ahead of the live one during a renewal. */
+    private volatile ClusterKey key;
 
     private volatile boolean sealing;
 
@@ -71,13 +75,31 @@ final class StoreKeys {
      *
      * @param holder the directory whose metadata are in use
      * @param isConfigured whether the configuration names the file of this name in {@code keys/}
+     * @param neededVersion see {@link CustodyRecord#neededVersion}
      */
-    record Start(StoreDirectory holder, List<StoreDirectory> others, FoundKeys found, Predicate<String> isConfigured) {}
+    record Start(
+            StoreDirectory holder,
+            List<StoreDirectory> others,
+            FoundKeys found,
+            Predicate<String> isConfigured,
+            String neededVersion) {
+        /** Whether the content is a key that has the needed version. An earlier state opens only some of the secrets. */
+        private boolean accepts(byte[] content) {
+            return ClusterKey.parse(content)
+                    .filter(key -> neededVersion.isEmpty() || KeyVersions.has(key, neededVersion))
+                    .isPresent();
+        }
+
+        private Start withAnyVersion() {
+            return new Start(holder, others, found, isConfigured, "");
+        }
+    }
 
     private StoreKeys(Start start, ClusterKey key, boolean sealing) {
         this.holder = start.holder();
         this.key = key;
-        this.sealer = key.sealer(new SecureRandom());
+        this.live = new LiveClusterKey(KeyVersions.inUse(key));
+        this.sealer = live.sealer(new SecureRandom());
         this.alone = start.others().isEmpty();
         this.isConfigured = start.isConfigured();
         this.sealing = sealing;
@@ -108,16 +130,24 @@ final class StoreKeys {
                     start.found().unreadable().getFirst() + " cannot be read: make it readable, or move it away");
         }
         if (found.stream().anyMatch(checks::isClusterKey)) {
+            if (found.stream().noneMatch(start::accepts)) {
+                LOG.warn(
+                        "the newest version of the cluster key is lost, which is accepted: all objects and secrets that it encrypts are lost");
+                return choose(start.withAnyVersion(), Optional.empty(), checks);
+            }
             return choose(start, Optional.empty(), checks);
         }
         LOG.warn("the cluster key is lost, which is accepted: all objects and secrets that it encrypts are lost");
-        boolean hasAny = found.stream().anyMatch(content -> content.length == ClusterKey.BYTES);
+        boolean hasAny =
+                found.stream().anyMatch(content -> ClusterKey.parse(content).isPresent());
         return choose(
-                start, hasAny ? Optional.empty() : Optional.of(ClusterKey.make(random)), new KeyChecks(List.of()));
+                start.withAnyVersion(),
+                hasAny ? Optional.empty() : Optional.of(ClusterKey.make(random)),
+                new KeyChecks(List.of()));
     }
 
     /**
-     * Finds the cluster key, and puts the intact copy of each other file into the holder. A file that is missing there stays so, because deleting it
+     * Finds the cluster key with all its versions, and puts the intact copy of each other file into the holder. A file that is missing there stays so, because deleting it
      * asks for a new one, unless the cluster key or its share is missing too.
      *
      * @param known a key that this process has in memory
@@ -126,8 +156,11 @@ final class StoreKeys {
             throws StartException, IOException {
         List<byte[]> candidates = new ArrayList<>(start.found().candidates());
         known.ifPresent(key -> candidates.add(key.bytes()));
-        ClusterKey key = best(candidates, checks::isClusterKey, one -> checks.countOpened(ClusterKey.of(one)))
-                .map(ClusterKey::of)
+        ClusterKey key = best(
+                        candidates,
+                        one -> start.accepts(one) && checks.isClusterKey(one),
+                        one -> checks.countOpened(ClusterKey.of(one)))
+                .map(chosen -> KeyVersions.complete(ClusterKey.of(chosen), candidates))
                 .orElseThrow(() -> new StartException(start.found().whyLost()
                         + ". Without the key, all objects and access keys are lost;"
                         + " --accept-lost-key starts the store without them"));
@@ -227,8 +260,39 @@ final class StoreKeys {
         }
     }
 
+    /** The state of the cluster key that its places are to have. */
     ClusterKey clusterKey() {
         return key;
+    }
+
+    /** The key with which the store seals and opens. */
+    LiveClusterKey live() {
+        return live;
+    }
+
+    /** Adds a version that seals nothing yet, and that no backup gets. */
+    void prepare(ClusterKey version) throws IOException {
+        if (key.versions().size() >= ClusterKey.MAX_VERSIONS) {
+            throw new IOException(
+                    "the cluster key already has its maximum of " + ClusterKey.MAX_VERSIONS + " versions");
+        }
+        key = key.with(version);
+    }
+
+    /** Has every later start seal with a prepared version, which must be durable in all places. */
+    void promote(ClusterKey version) {
+        key = KeyVersions.sealingWith(key, version);
+    }
+
+    /** Seals with the promoted version, which must be durable as such. */
+    void usePromoted() {
+        live.set(KeyVersions.inUse(key));
+    }
+
+    /** Replaces the file of the root account's pair, or creates it. */
+    void replaceRoot(RootCredentials pair) throws IOException {
+        pair.save(files);
+        root = files.readSmall(RootCredentials.FILE, KeyFiles.MAX_BYTES);
     }
 
     /** The keys beside the metadata that are in use. */
@@ -327,7 +391,7 @@ final class StoreKeys {
     SortedMap<String, byte[]> belongings() throws IOException {
         SortedMap<String, byte[]> found = new TreeMap<>();
         found.put(StoreDirectory.STORE, holder.storeContent());
-        found.put(BackupSource.CLUSTER_KEY, key.bytes());
+        found.put(BackupSource.CLUSTER_KEY, KeyVersions.inUse(key).bytes());
         intact().forEach((name, content) -> found.put(StoreDirectory.KEYS + "/" + name, content));
         return found;
     }

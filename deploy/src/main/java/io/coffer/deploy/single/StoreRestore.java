@@ -6,6 +6,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.DataServer;
@@ -165,8 +166,9 @@ public final class StoreRestore {
             throws StartException, IOException {
         Optional<String> system = KeyPlaces.systemPlace(environment, identity.cluster());
         FoundKeys found = FoundKeys.in(directories, system);
-        StoreKeys keys =
-                StoreKeys.withNewKey(new StoreKeys.Start(holder, List.of(), found, _ -> false), backup.clusterKey());
+        // Later backups, and the metadata that were moved aside, may need versions that this backup lacks.
+        ClusterKey key = KeyVersions.complete(backup.clusterKey(), found.candidates());
+        StoreKeys keys = StoreKeys.withNewKey(new StoreKeys.Start(holder, List.of(), found, _ -> false, ""), key);
         Map<String, byte[]> files = new TreeMap<>();
         String prefix = StoreDirectory.KEYS + "/";
         belongings.forEach((path, content) -> {

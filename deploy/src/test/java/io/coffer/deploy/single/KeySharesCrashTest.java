@@ -36,7 +36,11 @@ final class KeySharesCrashTest {
     private static final String ALL = "aAbcdeS";
 
     private final SecureRandom random = new SecureRandom();
-    private final ClusterKey key = ClusterKey.make(random);
+    private final ClusterKey first = ClusterKey.make(random);
+    private final ClusterKey second = ClusterKey.make(random);
+    private final ClusterKey prepared = first.with(second);
+    private final ClusterKey renewed = prepared.sealingWithNewest();
+    private ClusterKey key = first;
     private final Map<String, CrashableFileSystem> disks = new TreeMap<>();
     private final Map<String, FaultyFileSystem> files = new TreeMap<>();
     private final Set<String> exposed = new HashSet<>();
@@ -44,6 +48,7 @@ final class KeySharesCrashTest {
     @BeforeEach
     void emptyDisks() {
         exposed.clear();
+        key = first;
         for (String name : each(ALL)) {
             disks.put(name, new CrashableFileSystem());
             files.put(name, new FaultyFileSystem(disks.get(name)));
@@ -122,31 +127,14 @@ final class KeySharesCrashTest {
             for (int seed = 0; seed < 3; seed++) {
                 emptyDisks();
                 arrange(start(key), before);
-                AtomicInteger left = new AtomicInteger(step);
-                files.values()
-                        .forEach(one -> one.inject(
-                                attempt -> attempt.operation().changing()
-                                        || attempt.operation().name().startsWith("SYNC"),
-                                new Fault.Before(() -> {
-                                    if (left.getAndDecrement() == 0) {
-                                        disks.values().forEach(CrashableFileSystem::powerOff);
-                                    }
-                                })));
+                AtomicInteger left = cutPowerAt(step);
                 try {
                     arrange(start(key), after);
                 } catch (IOException e) {
                     assertThat(left.get()).isNegative();
                 }
                 crashed = left.get() < 0;
-                files.values().forEach(FaultyFileSystem::clear);
-                Random survival = new Random(31L * step + seed);
-                for (CrashableFileSystem disk : disks.values()) {
-                    if (seed == 0) {
-                        disk.crashLosingAllUnsynced();
-                    } else {
-                        disk.crash(survival);
-                    }
-                }
+                restorePower(step, seed);
 
                 assertThat(crashed && isComplete(before) || isComplete(after))
                         .as("step %d", step)
@@ -162,6 +150,141 @@ final class KeySharesCrashTest {
             }
         }
         assertThat(step).isGreaterThan(5);
+    }
+
+    /** Returns the number of writes that are left, which is negative after the cut. */
+    private AtomicInteger cutPowerAt(int step) {
+        AtomicInteger left = new AtomicInteger(step);
+        files.values()
+                .forEach(one -> one.inject(
+                        attempt -> attempt.operation().changing()
+                                || attempt.operation().name().startsWith("SYNC"),
+                        new Fault.Before(() -> {
+                            if (left.getAndDecrement() == 0) {
+                                disks.values().forEach(CrashableFileSystem::powerOff);
+                            }
+                        })));
+        return left;
+    }
+
+    private void restorePower(int step, int seed) {
+        files.values().forEach(FaultyFileSystem::clear);
+        Random survival = new Random(31L * step + seed);
+        for (CrashableFileSystem disk : disks.values()) {
+            if (seed == 0) {
+                disk.crashLosingAllUnsynced();
+            } else {
+                disk.crash(survival);
+            }
+        }
+    }
+
+    private void renew(KeyShares shares, String names) throws IOException {
+        for (ClusterKey next : List.of(prepared, renewed)) {
+            shares.follow(next);
+            arrange(shares, names);
+        }
+    }
+
+    /** The key that a start takes if it has only these places. */
+    private ClusterKey chosen(String names) {
+        List<byte[]> found = read(names).candidates();
+        assertThat(found).as("the keys in %s", names).isNotEmpty();
+        return KeyVersions.complete(ClusterKey.of(found.getFirst()), found);
+    }
+
+    /** The smallest sets of places that must open the key. */
+    private static List<String> survivors(String names) {
+        if (!isShared(names)) {
+            return each(names.replace("S", ""));
+        }
+        return each(names).stream()
+                .flatMap(one -> each(names).stream()
+                        .filter(other -> !one.equalsIgnoreCase(other))
+                        .map(other -> one + other))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"abS", "aAbcS", "abcd", "ab", "aS"})
+    void afterACrashAtAnyStepOfARenewalNoStartSealsWithAVersionThatAnotherLacks(String names) throws Exception {
+        int step = 0;
+        for (boolean crashed = true; crashed; step++) {
+            for (int seed = 0; seed < 3; seed++) {
+                emptyDisks();
+                KeyShares shares = start(first);
+                arrange(shares, names);
+                AtomicInteger left = cutPowerAt(step);
+                try {
+                    renew(shares, names);
+                } catch (IOException e) {
+                    assertThat(left.get()).isNegative();
+                }
+                crashed = left.get() < 0;
+                restorePower(step, seed);
+
+                key = chosen(names);
+                assertThat(key).isIn(crashed ? List.of(first, prepared, renewed) : List.of(renewed));
+                for (String places : survivors(names)) {
+                    assertThat(chosen(places).versions())
+                            .as("%s at step %d", places, step)
+                            .contains(first, key.sealing());
+                }
+                assertThat(exposed.isEmpty()).isEqualTo(isShared(names));
+                arrange(start(key), names);
+                requireSettled(names);
+            }
+        }
+        assertThat(step).isGreaterThan(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"abcS, abS", "abcS, abc", "abcdS, abS", "ab, a", "abS, aS"})
+    void placesThatMissARenewalNeitherOpenNorHideTheNewVersion(String all, String present) throws Exception {
+        KeyShares shares = start(first);
+        arrange(shares, all);
+        renew(shares, present);
+
+        String absent = all.replaceAll("[" + present + "]", "");
+        for (String one : each(present)) {
+            assertThat(read(one).candidates().isEmpty()
+                            && read(one + absent).candidates().stream()
+                                    .anyMatch(found ->
+                                            ClusterKey.of(found).versions().contains(second)))
+                    .as("%s with %s", one, absent)
+                    .isFalse();
+        }
+        key = chosen(absent + present);
+        assertThat(key).isEqualTo(renewed);
+        arrange(start(key), all);
+        requireSettled(all);
+    }
+
+    @Test
+    void aFullSystemPlaceHoldsUpARenewalAndExposesNoDrive() throws Exception {
+        KeyShares shares = start(first);
+        arrange(shares, "abS");
+        for (ClusterKey next : List.of(prepared, renewed)) {
+            files.get("S").inject(Operation.WRITE, new Fault.NoSpace());
+            shares.follow(next);
+            assertThat(arrange(shares, "abS").key()).isEqualTo(key);
+            files.get("S").clear();
+            key = next;
+            assertThat(arrange(shares, "abS").key()).isEqualTo(key);
+            requireSettled("abS");
+        }
+        assertThat(exposed).isEmpty();
+    }
+
+    @Test
+    void anEarlierStateOfTheKeyDestroysNoLaterOne() throws Exception {
+        arrange(start(renewed), "abS");
+        renewed.save(disks.get("c"));
+        arrange(start(first), "abcS");
+
+        assertThat(chosen("ab")).isEqualTo(renewed);
+        assertThat(new KeyFiles(disks.get("c"), first.sealer(random), _ -> true).readSmall(KeyFiles.REPLACED_KEY, 99))
+                .isEqualTo(renewed.bytes());
     }
 
     @ParameterizedTest

@@ -250,7 +250,7 @@ class StoreDirectoriesTest {
         ClusterKey.of(new byte[ClusterKey.BYTES]).save(both.getFirst().inside(StoreDirectory.KEYS));
         StoreKeys keys = StoreKeys.choose(
                 new StoreKeys.Start(
-                        both.getFirst(), List.of(both.getLast()), FoundKeys.in(both, Optional.empty()), _ -> false),
+                        both.getFirst(), List.of(both.getLast()), FoundKeys.in(both, Optional.empty()), _ -> false, ""),
                 Optional.empty(),
                 new KeyChecks(List.of()));
         for (int at = 0; at < intact.length; at++) {

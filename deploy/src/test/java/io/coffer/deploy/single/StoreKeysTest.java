@@ -45,6 +45,7 @@ final class StoreKeysTest {
     private final KeyChecks checks = new KeyChecks(List.of(sealed("ROOT", key)));
 
     private boolean shared;
+    private String neededVersion = "";
 
     @TempDir
     private Path temp;
@@ -68,7 +69,8 @@ final class StoreKeysTest {
                 directory("a"),
                 others,
                 FoundKeys.in(List.of(directory("a"), directory("b")), Optional.empty()),
-                "configured"::equals);
+                "configured"::equals,
+                neededVersion);
     }
 
     private StoreKeys start(KeyChecks with) throws Exception {
@@ -163,6 +165,57 @@ final class StoreKeysTest {
         KeyChecks mixed = new KeyChecks(List.of(sealed("ROOT", damaged), sealed("ONE", key), sealed("TWO", key)));
         assertThat(start(mixed).clusterKey()).isEqualTo(key);
         assertThat(temp.resolve("a/keys/cluster.key.replaced")).hasBinaryContent(damaged.bytes());
+    }
+
+    private void save(ClusterKey state, String name) throws Exception {
+        state.save(directory(name).existing(StoreDirectory.KEYS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a", "b"})
+    void aStartTakesTheRenewedKeyFromAnyDirectory(String name) throws Exception {
+        ClusterKey renewed = key.with(ClusterKey.make(random)).sealingWithNewest();
+        save(renewed, name);
+        assertThat(start(checks).live().get()).isEqualTo(renewed);
+        assertThat(stored("a")).containsExactlyElementsOf(stored("b")).doesNotContain(KeyFiles.REPLACED_KEY);
+    }
+
+    @Test
+    void aKeyFromBeforeTheRenewalOfTheMetadataNeedsAnAcceptedLoss() throws Exception {
+        neededVersion = KeyVersions.fingerprint(ClusterKey.make(random));
+        assertThatThrownBy(() -> start(checks)).hasMessageContaining("--accept-lost-key");
+        assertThat(startAcceptingLoss().clusterKey()).isEqualTo(key);
+    }
+
+    @Test
+    void twoRenewalsOfOneKeyAreCombinedAndThatOfTheMetadataSeals() throws Exception {
+        ClusterKey other = ClusterKey.make(random);
+        ClusterKey own = ClusterKey.make(random);
+        save(key.with(other).sealingWithNewest(), "a");
+        save(key.with(own).sealingWithNewest(), "b");
+        neededVersion = KeyVersions.fingerprint(own);
+        assertThat(start(checks).live().get())
+                .isEqualTo(key.with(other).with(own).sealingWithNewest());
+    }
+
+    @Test
+    void aPreparedVersionOutlastsAStartAndNeitherSealsNorReachesABackup() throws Exception {
+        ClusterKey abandoned = ClusterKey.make(random);
+        ClusterKey version = ClusterKey.make(random);
+        StoreKeys keys = start(checks);
+        keys.prepare(abandoned);
+        keys.prepare(version);
+        arrange(keys);
+
+        keys = start(checks);
+        assertThat(keys.clusterKey().versions()).containsExactly(key, abandoned, version);
+        assertThat(keys.belongings()).containsEntry("keys/cluster.key", key.bytes());
+        keys.promote(version);
+        assertThat(arrange(keys).live().get()).isEqualTo(key);
+        keys.usePromoted();
+        assertThat(keys.live().get())
+                .isEqualTo(key.with(version).sealingWithNewest())
+                .isEqualTo(start(checks).live().get());
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,12 +18,14 @@ import java.util.regex.Pattern;
  *
  * @param generation that of the shares in use; 0 while every drive has the whole key
  * @param whyWhole the reason why the key is not shared, with the remedy; empty while it is shared
+ * @param sealing the fingerprint of the key's version that seals; empty before the first renewal
  * @param disks the present disks and all former ones
  */
-public record KeyCustody(long generation, String whyWhole, Map<DiskId, Holding> disks) {
-    public static final KeyCustody NONE = new KeyCustody(0, "", Map.of());
+public record KeyCustody(long generation, String whyWhole, String sealing, Map<DiskId, Holding> disks) {
+    public static final KeyCustody NONE = new KeyCustody(0, "", "", Map.of());
 
-    private static final Pattern HEAD = Pattern.compile("coffer-key-custody: 1\ngeneration: (\\d+)\nwhole: (.*)\n");
+    private static final Pattern HEAD =
+            Pattern.compile("coffer-key-custody: 1\ngeneration: (\\d+)\nwhole: (.*)\n(?:sealing: (.*)\n)?");
     private static final Pattern LINE = Pattern.compile("(?m)^([0-9a-f-]{36}): (\\d+)( exposed)?( erased)?$");
 
     /**
@@ -77,6 +80,9 @@ public record KeyCustody(long generation, String whyWhole, Map<DiskId, Holding> 
     public ByteBuffer encode() {
         StringBuilder text = new StringBuilder("coffer-key-custody: 1\ngeneration: " + generation + "\nwhole: "
                 + whyWhole.replaceAll("\\R", " ") + "\n");
+        if (!sealing.isEmpty()) {
+            text.append("sealing: " + sealing + "\n");
+        }
         for (DiskId disk : sorted()) {
             Holding holding = of(disk);
             text.append(disk + ": " + holding.share())
@@ -99,6 +105,6 @@ public record KeyCustody(long generation, String whyWhole, Map<DiskId, Holding> 
                     DiskId.parse(line.group(1)),
                     new Holding(Long.parseLong(line.group(2)), line.group(3) != null, line.group(4) != null));
         }
-        return new KeyCustody(Long.parseLong(head.group(1)), head.group(2), disks);
+        return new KeyCustody(Long.parseLong(head.group(1)), head.group(2), Objects.toString(head.group(3), ""), disks);
     }
 }

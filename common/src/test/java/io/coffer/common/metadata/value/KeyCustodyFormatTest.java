@@ -23,6 +23,7 @@ final class KeyCustodyFormatTest {
     private final KeyCustody custody = new KeyCustody(
             7,
             "",
+            "",
             Map.of(
                     disk(1), new Holding(7, true, false),
                     disk(2), new Holding(5, false, false),
@@ -37,7 +38,8 @@ final class KeyCustodyFormatTest {
     void itHasItsGoldenBytes() {
         assertThat(UTF_8.decode(custody.encode()).toString()).isEqualTo(GOLDEN);
         assertThat(KeyCustody.decode(UTF_8.encode(GOLDEN))).isEqualTo(custody);
-        KeyCustody whole = new KeyCustody(0, "there is one drive: add another", Map.of());
+        KeyCustody whole = new KeyCustody(0, "there is one drive: add another", "0a1b2c3d", Map.of());
+        assertThat(UTF_8.decode(whole.encode()).toString()).endsWith("add another\nsealing: 0a1b2c3d\n");
         assertThat(KeyCustody.decode(whole.encode())).isEqualTo(whole);
     }
 

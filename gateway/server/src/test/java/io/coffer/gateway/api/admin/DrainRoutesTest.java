@@ -155,12 +155,12 @@ final class DrainRoutesTest extends AdminFixture {
     void aDiskOfASingleNodeIsEmptyOnlyWhenItsKeysAndMetadataAreDestroyed() throws Exception {
         dataservers(4);
         String remove = "/v1/disks/" + disk(1);
-        KeyCustody.in(metadata).update(_ -> new KeyCustody(1, "", Map.of(disk(1), new Holding(1, false, false))));
+        KeyCustody.in(metadata).update(_ -> new KeyCustody(1, "", "", Map.of(disk(1), new Holding(1, false, false))));
         done(post("disks/" + disk(1) + "/drain"));
         assertThat(drain().get("state").asString()).isEqualTo("MOVING");
         conflict(run("DELETE", remove, ""), "InUse", "are being destroyed");
 
-        KeyCustody.in(metadata).update(_ -> new KeyCustody(2, "", Map.of(disk(1), new Holding(0, false, true))));
+        KeyCustody.in(metadata).update(_ -> new KeyCustody(2, "", "", Map.of(disk(1), new Holding(0, false, true))));
         copied = false;
         assertThat(drain().get("state").asString()).isEqualTo("EMPTY");
         done(run("DELETE", remove, ""));
@@ -169,11 +169,11 @@ final class DrainRoutesTest extends AdminFixture {
     @Test
     void aSingleNodeIsDrainedOnlyWhenItsKeysAndMetadataAreDestroyed() throws Exception {
         dataservers(1);
-        KeyCustody.in(metadata).update(_ -> new KeyCustody(1, "", Map.of(disk(1), new Holding(1, false, false))));
+        KeyCustody.in(metadata).update(_ -> new KeyCustody(1, "", "", Map.of(disk(1), new Holding(1, false, false))));
         done(post("nodes/n1/drain"));
         assertThat(hostTask()).isEqualTo("DRAINING");
 
-        KeyCustody.in(metadata).update(_ -> new KeyCustody(2, "", Map.of(disk(1), new Holding(0, false, true))));
+        KeyCustody.in(metadata).update(_ -> new KeyCustody(2, "", "", Map.of(disk(1), new Holding(0, false, true))));
         assertThat(hostTask()).isEqualTo("DRAINED");
     }
 

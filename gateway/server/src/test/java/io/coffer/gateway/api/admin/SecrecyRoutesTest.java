@@ -140,7 +140,7 @@ final class SecrecyRoutesTest extends AdminFixture {
     }
 
     private void custody(long generation, String whyWhole, Map<DiskId, KeyCustody.Holding> holdings) {
-        group.given().document(ValueNames.KEY_CUSTODY, new KeyCustody(generation, whyWhole, holdings).encode());
+        group.given().document(ValueNames.KEY_CUSTODY, new KeyCustody(generation, whyWhole, "", holdings).encode());
     }
 
     private JsonNode returnable(Object name) {
