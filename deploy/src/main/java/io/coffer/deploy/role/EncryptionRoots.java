@@ -58,10 +58,8 @@ public final class EncryptionRoots {
      */
     public static RootKeys of(EncryptionConfig config, LiveClusterKey own, RootKeys.Origin builtIn, SecureRandom random)
             throws StartException {
-        List<RootKey> keys = new ArrayList<>(given(config, random));
-        RootKeys.Origin origin = keys.isEmpty() ? builtIn : RootKeys.Origin.OPERATOR;
-        keys.add(new LocalRootKey(own.get(), random));
-        return new RootKeys(keys, origin);
+        List<RootKey> keys = given(config, random);
+        return new RootKeys(keys, own, keys.isEmpty() ? builtIn : RootKeys.Origin.OPERATOR, random);
     }
 
     /** Warns of files with secrets that others than this process' user can read. */

@@ -55,6 +55,7 @@ import io.coffer.gateway.store.bucket.LockBounds;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
 import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.kms.KeyStoreException;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.metadata.Refusals;
@@ -248,6 +249,11 @@ public final class Gateway implements Measured {
 
     public KeyStore keyStore() {
         return store.keys;
+    }
+
+    /** The step {@code MASTER_KEYS} of a renewal. It blocks, is idempotent, and needs a gateway that serves objects. */
+    public void renewMasterKeys() throws RequestException, KeyStoreException {
+        store.keys.renewal().run();
     }
 
     public LockBounds locks() {

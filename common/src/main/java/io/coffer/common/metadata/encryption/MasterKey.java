@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param versions by ascending number, at least one; the last one wraps
  * @param neededFrom no data is wrapped with earlier versions; 1 where nobody has looked
  * @param users the accounts that may use the key
+ * @param renewed the effect of the last renewal of all secrets
  */
 public record MasterKey(
         UUID id,
@@ -28,12 +29,59 @@ public record MasterKey(
         long createdMillis,
         List<Version> versions,
         int neededFrom,
-        KeyUsers users) {
+        KeyUsers users,
+        Renewed renewed) {
     public MasterKey {
         versions = List.copyOf(versions);
         if (versions.isEmpty()) {
             throw new IllegalArgumentException("a key without a version");
         }
+    }
+
+    /** A key that no renewal has touched. */
+    public MasterKey(
+            UUID id,
+            AccountId account,
+            String region,
+            String description,
+            String alias,
+            boolean enabled,
+            long createdMillis,
+            List<Version> versions,
+            int neededFrom,
+            KeyUsers users) {
+        this(
+                id,
+                account,
+                region,
+                description,
+                alias,
+                enabled,
+                createdMillis,
+                versions,
+                neededFrom,
+                users,
+                Renewed.NEVER);
+    }
+
+    /**
+     * The trace of a renewal.
+     *
+     * @param from the first version that it has made; an intruder may know the earlier ones
+     * @param mark tells one renewal from another
+     */
+    public record Renewed(int from, int mark) {
+        public static final Renewed NEVER = new Renewed(0, 0);
+    }
+
+    /** Whether a renewal has found no room for the new version of this disabled key. */
+    public boolean awaitsRotation() {
+        return renewed.from > newest().number();
+    }
+
+    public MasterKey withRenewed(Renewed now) {
+        return new MasterKey(
+                id, account, region, description, alias, enabled, createdMillis, versions, neededFrom, users, now);
     }
 
     /**
@@ -63,11 +111,13 @@ public record MasterKey(
     }
 
     public MasterKey withEnabled(boolean now) {
-        return new MasterKey(id, account, region, description, alias, now, createdMillis, versions, neededFrom, users);
+        return new MasterKey(
+                id, account, region, description, alias, now, createdMillis, versions, neededFrom, users, renewed);
     }
 
     public MasterKey withVersions(List<Version> now) {
-        return new MasterKey(id, account, region, description, alias, enabled, createdMillis, now, neededFrom, users);
+        return new MasterKey(
+                id, account, region, description, alias, enabled, createdMillis, now, neededFrom, users, renewed);
     }
 
     /** Never lower than it was: nothing brings data of earlier versions back. */
@@ -82,12 +132,13 @@ public record MasterKey(
                 createdMillis,
                 versions,
                 Math.max(neededFrom, version),
-                users);
+                users,
+                renewed);
     }
 
     public MasterKey withUsers(KeyUsers now) {
         return new MasterKey(
-                id, account, region, description, alias, enabled, createdMillis, versions, neededFrom, now);
+                id, account, region, description, alias, enabled, createdMillis, versions, neededFrom, now, renewed);
     }
 
     /** Whether an account may use it; null for whoever hasn't signed. */
@@ -117,7 +168,8 @@ public record MasterKey(
                                 ByteBuffer.wrap(version.getWrapped().toByteArray())))
                         .toList(),
                 Math.max(1, m.getNeededFrom()),
-                KeyUsers.ANYBODY);
+                KeyUsers.ANYBODY,
+                new Renewed(m.getRenewedFrom(), m.getRenewalMark()));
     }
 
     public KeyMessages.MasterKey toMessage() {
@@ -128,6 +180,8 @@ public record MasterKey(
                 .setDescription(description)
                 .setAlias(alias)
                 .setDisabled(!enabled)
+                .setRenewedFrom(renewed.from)
+                .setRenewalMark(renewed.mark)
                 .setCreatedMillis(createdMillis);
         if (neededFrom > 1) {
             m.setNeededFrom(neededFrom);

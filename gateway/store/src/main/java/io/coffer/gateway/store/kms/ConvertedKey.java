@@ -12,7 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 
-/** The built-in key under which the plaintext of earlier releases is encrypted. It is derived from the cluster key. Thread-safe. */
+/** The built-in key under which the plaintext of earlier releases is encrypted. It is derived from the first version of the cluster key. Thread-safe. */
 public final class ConvertedKey {
     private final KeyStore store;
     private final MetadataService metadata;
@@ -43,7 +43,7 @@ public final class ConvertedKey {
 
     /** Every gateway makes the same key, also after the restore of a backup that lacks it. */
     MasterKey make() throws RequestException, KeyStoreException {
-        if (!store.hasRootKey() || !(roots.keys().getLast() instanceof LocalRootKey clusterKey)) {
+        if (!store.hasRootKey() || !(roots.founding() instanceof LocalRootKey clusterKey)) {
             throw new KeyStoreException(Reason.NO_ROOT_KEY, "this process does not have the cluster key");
         }
         BuiltInKey which = BuiltInKey.CONVERTED;

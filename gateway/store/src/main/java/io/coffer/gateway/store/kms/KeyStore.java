@@ -57,6 +57,7 @@ public final class KeyStore {
     private final RootWrapping underRoot;
     private final Takeover takeover;
     private final ConvertedKey converted;
+    private final MasterKeyRenewal renewal;
 
     /** The start of the last read that has found the upgrade unfinished; 0 if there was none. */
     private volatile long unfinishedMillis;
@@ -72,6 +73,12 @@ public final class KeyStore {
         this.underRoot = new RootWrapping(metadata, document, roots, random);
         this.takeover = new Takeover(this, metadata, document, roots, underRoot, clock);
         this.converted = new ConvertedKey(this, metadata, roots, region, clock, random);
+        this.renewal = new MasterKeyRenewal(metadata, document, roots, underRoot, clock);
+    }
+
+    /** The part of a renewal of all secrets that concerns the master keys. */
+    public MasterKeyRenewal renewal() {
+        return renewal;
     }
 
     /** The change from one encryption key to another. */
@@ -90,7 +97,7 @@ public final class KeyStore {
 
     /** Whether this process has an encryption key, without which there are no keys. */
     public boolean hasRootKey() {
-        return !roots.keys().isEmpty();
+        return !roots.isEmpty();
     }
 
     /** Whether every gateway can read what this one encrypts. */
@@ -408,10 +415,17 @@ public final class KeyStore {
         });
     }
 
+    /** A key that a renewal had no room to rotate is rotated before it is enabled. */
     public MasterKey setEnabled(UUID id, boolean enabled) throws RequestException, KeyStoreException {
+        if (enabled && keys().stream().anyMatch(key -> key.id().equals(id) && key.awaitsRotation())) {
+            var _ = rotate(id);
+        }
         return replace(id, key -> {
             if (!enabled && BuiltInKey.isOne(key)) {
                 throw new KeyStoreException(Reason.BUILT_IN, "a built-in key can't be disabled");
+            }
+            if (enabled && key.awaitsRotation()) {
+                throw new KeyStoreException(Reason.UNAVAILABLE, "the key is being renewed: try again");
             }
             return key.withEnabled(enabled);
         });

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Asks all gateways on the cluster map to unwrap a probe with their first encryption key. Equal names would not prove that a Vault token works.
@@ -19,7 +20,7 @@ public final class RootKeyPoll {
     private static final String PROBE = "probe";
     private static final byte[] PROBE_KEY = new byte[32];
 
-    private final List<RootKey> keys;
+    private final RootKeys roots;
     private final Peers peers;
     private final Peers.Topic<Probe, Verdict> topic;
 
@@ -29,7 +30,7 @@ public final class RootKeyPoll {
     record Verdict(boolean unwrapped) {}
 
     public RootKeyPoll(RootKeys roots, Peers peers) {
-        this.keys = roots.keys();
+        this.roots = roots;
         this.peers = peers;
         this.topic = peers.serve(new Peers.Topic<>(
                 "encryption-key", Probe.class, Verdict.class, this::answer, Thread::startVirtualThread));
@@ -40,10 +41,11 @@ public final class RootKeyPoll {
      *
      * @throws IOException if this process cannot use the key now
      */
-    List<String> lacking(RootKey key) throws IOException {
+    List<String> lacking(RootKey key, Predicate<Peers.Peer> counts) throws IOException {
         Probe probe =
                 new Probe(key.name(), Base64.getEncoder().encodeToString(Buffers.bytes(key.wrap(PROBE, PROBE_KEY))));
-        List<Peers.Peer> gateways = peers.of(Set.of(Node.Role.GATEWAY));
+        List<Peers.Peer> gateways =
+                peers.of(Set.of(Node.Role.GATEWAY)).stream().filter(counts).toList();
         Peers.Answers<Verdict> answers = peers.ask(topic, gateways, _ -> probe);
         return gateways.stream()
                 .filter(gateway -> !new Verdict(true).equals(answers.given().get(gateway)))
@@ -53,6 +55,7 @@ public final class RootKeyPoll {
     }
 
     private Verdict answer(Probe probe) {
+        List<RootKey> keys = roots.keys();
         if (keys.isEmpty() || !keys.getFirst().name().equals(probe.root())) {
             return new Verdict(false);
         }

@@ -8,7 +8,6 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +28,7 @@ public final class RootKeyWatch implements Measured {
     private static final int LOOKS = 4;
 
     private final MetricSet metrics = new MetricSet();
-    private final List<RootKey> keys;
+    private final RootKeys roots;
     private final Ticker ticker;
 
     /** The last message logged for each key; only the checking thread uses it. */
@@ -44,7 +43,7 @@ public final class RootKeyWatch implements Measured {
     private record Seen(boolean usable, @Nullable Duration left, long nanos) {}
 
     public RootKeyWatch(RootKeys roots, Ticker ticker) {
-        this.keys = roots.keys();
+        this.roots = roots;
         this.ticker = ticker;
         metrics.gauge(
                 "coffer.root.key.usable",
@@ -73,7 +72,7 @@ public final class RootKeyWatch implements Measured {
     Duration look() {
         boolean usable = true;
         Duration left = null;
-        for (RootKey key : keys) {
+        for (RootKey key : roots.keys()) {
             RootKeyOutlook outlook = lookAt(key);
             say(key.name(), outlook);
             usable &= outlook.usable();

@@ -2,6 +2,8 @@ package io.coffer.gateway.store.kms;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.renewal.Renewal;
+import io.coffer.common.renewal.RenewalStep;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStoreException.Reason;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -76,9 +78,10 @@ final class RootWrapping {
         Optional<String> inUse =
                 leading(document.find()).map(key -> key.newest().root());
         // Before version 9, a gateway of release 0.5.0 has no built-in key and does not answer.
-        RootKey initial =
-                metadata.hasReached(KnownVersions.RELEASE_0_6) ? roots.keys().getLast() : first;
-        String common = inUse.orElse(initial.name());
+        RootKey initial = metadata.hasReached(KnownVersions.RELEASE_0_6) ? roots.sealing() : first;
+        // A version of the cluster key seals only when all trusted gateways have it.
+        String common = inUse.map(name -> roots.isFormer(name) ? roots.sealing().name() : name)
+                .orElse(initial.name());
         if (common.equals(first.name()) || lacking(first).isEmpty()) {
             return first;
         }
@@ -90,18 +93,28 @@ final class RootWrapping {
     }
 
     void requireRootKey() throws KeyStoreException {
-        if (roots.keys().isEmpty()) {
+        if (roots.isEmpty()) {
             throw new KeyStoreException(
                     Reason.NO_ROOT_KEY, "this process has no encryption key: send the request to a gateway");
         }
     }
 
-    List<String> poll(RootKey root) throws IOException {
+    /** It does not wait for a gateway that is down and that the last renewal has not trusted, because that one may never return. */
+    List<String> poll(RootKey root) throws IOException, RequestException {
         RootKeyPoll all = gateways;
-        return all == null ? List.of() : all.lacking(root);
+        if (all == null) {
+            return List.of();
+        }
+        Optional<Renewal> renewal = Renewal.stored(metadata)
+                .read()
+                .value()
+                .filter(last -> last.step().isAfter(RenewalStep.DISTRUST));
+        return all.lacking(
+                root,
+                gateway -> gateway.up() || renewal.isEmpty() || renewal.get().trusts(gateway.id()));
     }
 
-    List<String> lacking(RootKey root) throws KeyStoreException {
+    List<String> lacking(RootKey root) throws RequestException, KeyStoreException {
         try {
             return poll(root);
         } catch (IOException e) {

@@ -52,8 +52,8 @@ public final class Takeover {
     /** Says so if this process lacks the encryption key that the key store was last seen to use. It never waits. */
     public Optional<String> notReady() {
         return RootWrapping.leading(document.lastSeen())
-                .filter(key -> !roots.keys().isEmpty()
-                        && roots.named(key.newest().root()).isEmpty())
+                .filter(key ->
+                        !roots.isEmpty() && roots.named(key.newest().root()).isEmpty())
                 .map(key ->
                         ("it lacks the encryption key %s, which wraps the master keys: configure that key and restart."
                                         + " If it is lost, so are its objects, and 'coffer admin kms key rotate %s' lets uploads continue")
@@ -100,10 +100,12 @@ public final class Takeover {
         return key.versions().stream().anyMatch(this::isMovable);
     }
 
+    /** Only {@link MasterKeyRenewal} moves keys between versions of the cluster key, because gateways disagree on those for a moment. */
     private boolean isMovable(MasterKey.Version version) {
-        return roots.named(version.root())
-                .filter(root -> !root.name().equals(roots.keys().getFirst().name()))
-                .isPresent();
+        String first = roots.keys().getFirst().name();
+        return roots.named(version.root()).isPresent()
+                && !version.root().equals(first)
+                && !(roots.isBuiltIn(first) && roots.isBuiltIn(version.root()));
     }
 
     /**
@@ -126,13 +128,13 @@ public final class Takeover {
 
     /** An operator can destroy a former key, but not the cluster key. So when that is left, the accounts' keys are rotated too if there is room. */
     private int rewrap(Predicate<MasterKey.Version> which) throws RequestException, KeyStoreException {
-        String builtIn = roots.keys().getLast().name();
+
         try {
             return rewrap(
                     which,
                     key -> BuiltInKey.isOne(key)
                             ? BuiltInKey.isDefault(key)
-                            : key.newest().root().equals(builtIn));
+                            : roots.isBuiltIn(key.newest().root()));
         } catch (KeyStoreException e) {
             if (e.reason() != Reason.FULL) {
                 throw e;
