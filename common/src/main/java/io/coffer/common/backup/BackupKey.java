@@ -1,5 +1,6 @@
 package io.coffer.common.backup;
 
+import io.coffer.common.seal.Hmacs;
 import io.coffer.common.text.SecretText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -127,6 +129,13 @@ public final class BackupKey {
             throw new BackupException(EMPTY_FILE);
         }
         return secrets.getFirst();
+    }
+
+    /** Recognises the passphrase again. It is fast to compute, so it must be stored as a secret. */
+    public String digest() throws BackupException {
+        return HexFormat.of()
+                .formatHex(
+                        Hmacs.sign(Hmacs.SHA_256, secret(), "retired passphrase".getBytes(StandardCharsets.US_ASCII)));
     }
 
     /** The secrets to try on an existing repository. Not to be changed. */

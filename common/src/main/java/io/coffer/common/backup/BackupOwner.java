@@ -1,11 +1,31 @@
 package io.coffer.common.backup;
 
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.seal.ClusterKey;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.UUID;
 
 /**
  * Whose backups a repository keeps.
  *
  * @param history made anew by each restore: the restored cluster has the old one's id, and from then on a history of its own
+ * @param era changes with each renewal of the secrets; empty before the first
  */
-public record BackupOwner(ClusterId cluster, UUID history) {}
+public record BackupOwner(ClusterId cluster, UUID history, String era) {
+    public BackupOwner(ClusterId cluster, UUID history) {
+        this(cluster, history, "");
+    }
+
+    /** The owner of backups that contain this key. A holder of only its earlier versions cannot compute the era. */
+    public static BackupOwner of(ClusterId cluster, UUID history, ClusterKey key) {
+        return new BackupOwner(
+                cluster,
+                history,
+                key.versions().size() == 1
+                        ? ""
+                        : HexFormat.of()
+                                .formatHex(
+                                        key.newest().sealer(new SecureRandom()).derive("backup era")));
+    }
+}

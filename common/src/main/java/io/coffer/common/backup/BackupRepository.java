@@ -75,6 +75,10 @@ public final class BackupRepository {
             throw new BackupException("the backups in " + target + " belong to another cluster, " + found.cluster()
                     + ": use another backup location for those of this one");
         }
+        if (!found.era().equals(wanted.era())) {
+            throw new BackupException("a renewal of the secrets separates this store from the backups in " + target
+                    + ": use a new location and a new passphrase. Those backups still restore with their own");
+        }
         if (!found.history().equals(wanted.history())) {
             throw new BackupException("the backups in " + target
                     + " belong to this cluster before a restore, or to a copy of it: use another backup location, or take this one over"
@@ -96,7 +100,7 @@ public final class BackupRepository {
     static BackupRepository takeOver(BackupTarget target, BackupKey key, BackupOwner owner, Environment environment)
             throws IOException {
         BackupRepository before = openToRead(target, key, environment);
-        requireOwner(before.owner, new BackupOwner(owner.cluster(), before.owner.history()), target);
+        requireOwner(before.owner, new BackupOwner(owner.cluster(), before.owner.history(), owner.era()), target);
         try (Lease lease = Lease.take(target, environment)) {
             lease.require();
             before.header().ownedBy(owner, before.target.key()).save(target);

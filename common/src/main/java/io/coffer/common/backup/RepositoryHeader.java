@@ -54,6 +54,7 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
         byte[] named = BackupMessages.RepositoryOwner.newBuilder()
                 .setCluster(owner.cluster().toString())
                 .setHistory(owner.history().toString())
+                .setEra(owner.era())
                 .build()
                 .toByteArray();
         return new RepositoryHeader(message.toBuilder()
@@ -173,7 +174,8 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
         try {
             BackupMessages.RepositoryOwner owner = BackupMessages.RepositoryOwner.parseFrom(
                     key.open(NAME, message.getOwner().toByteArray()));
-            return new BackupOwner(ClusterId.parse(owner.getCluster()), UUID.fromString(owner.getHistory()));
+            return new BackupOwner(
+                    ClusterId.parse(owner.getCluster()), UUID.fromString(owner.getHistory()), owner.getEra());
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new DamagedException("the owner of the repository can't be read");
         }

@@ -108,6 +108,15 @@ public record Renewal(
         return new Renewal(id, scope, driver, driverAddress, members, next, "", begunMillis, nowMillis, renewed);
     }
 
+    /** The value without this renewal, which keeps only the time of the last complete one; empty if there was none. */
+    public Optional<Renewal> dropped() {
+        long last = secretsRenewedMillis;
+        Scope kind = scope == Scope.SINGLE_NODE ? scope : Scope.CLUSTER;
+        return Optional.of(new Renewal(
+                        new UUID(0, 0), kind, driver, "", List.of(), RenewalStep.DONE, "", last, last, last))
+                .filter(_ -> last != 0);
+    }
+
     public Renewal with(List<Member> now, String obstacle) {
         return new Renewal(
                 id, scope, driver, driverAddress, now, step, obstacle, begunMillis, stepMillis, secretsRenewedMillis);

@@ -11,12 +11,14 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.ManualTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -286,6 +288,26 @@ final class BackupRepositoryTest {
         // Also the one who had it open.
         assertThatThrownBy(old::write).hasMessageContaining("before a restore, or to a copy of it");
         assertThatThrownBy(this::open).hasMessageContaining("before a restore, or to a copy of it");
+    }
+
+    @Test
+    void aPlaceFromBeforeARenewalTakesNoBackupAndStillRestores() throws Exception {
+        ClusterKey first = ClusterKey.make(new SecureRandom());
+        assertThat(BackupOwner.of(OWNER.cluster(), OWNER.history(), first)).isEqualTo(OWNER);
+        backUp(open(), content);
+        BackupOwner renewed =
+                BackupOwner.of(OWNER.cluster(), OWNER.history(), first.with(ClusterKey.make(new SecureRandom())));
+
+        assertThatThrownBy(() -> BackupRepository.open(target, KEY, renewed, environment))
+                .hasMessageContaining("a new location and a new passphrase");
+        assertThatThrownBy(() -> BackupRepository.takeOver(target, KEY, renewed, environment))
+                .hasMessageContaining("a new location and a new passphrase");
+        assertThat(BackupRepository.openToRead(target, KEY, environment).list().backups())
+                .hasSize(1);
+
+        BackupTarget fresh = new DirectoryTarget(files.subdirectory("fresh"));
+        backUp(BackupRepository.open(fresh, KEY, renewed, environment), content);
+        assertThat(BackupRepository.openToRead(fresh, KEY, environment).owner()).isEqualTo(renewed);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.ExpiryRule;
 import io.coffer.common.backup.WatchedTarget;
 import io.coffer.common.backup.job.BackupJob;
@@ -36,6 +37,7 @@ final class BackupRun {
     private final BackupJobs jobs;
     private final WallClock clock;
     private final BackupJob job;
+    private final Bound<?> secrets;
     private final BackupPlace place;
     private final Optional<ExpiryRule> keep;
 
@@ -49,12 +51,13 @@ final class BackupRun {
     private volatile long movedNanos = System.nanoTime();
 
     /** @param keep the rule by which old backups are deleted afterwards */
-    BackupRun(BackupSource source, BackupJobs jobs, WallClock clock, BackupJob job, Optional<ExpiryRule> keep) {
+    BackupRun(BackupSource source, BackupJobs jobs, WallClock clock, Bound<BackupJob> job, Optional<ExpiryRule> keep) {
         this.source = source;
         this.jobs = jobs;
         this.clock = clock;
-        this.job = job;
-        this.place = BackupPlace.of(job.order());
+        this.job = job.value();
+        this.secrets = job;
+        this.place = BackupPlace.of(job.value().order());
         this.keep = keep;
     }
 
@@ -116,7 +119,8 @@ final class BackupRun {
         try {
             place.requireOutside(source.directories());
             try (BackupTarget target = new WatchedTarget(place.open(), () -> moved(0))) {
-                BackupOwner owner = new BackupOwner(source.identity().cluster(), jobs.history());
+                BackupOwner owner =
+                        BackupOwner.of(source.identity().cluster(), jobs.history(), secrets.requireClusterKey());
                 BackupRepository repository = job.order().takeOver()
                         ? BackupRepository.takeOver(target, place.backupKey(), owner, clock)
                         : BackupRepository.open(target, place.backupKey(), owner, clock);
@@ -155,7 +159,7 @@ final class BackupRun {
             } finally {
                 images = null;
             }
-            return source.finish(writer, taken);
+            return source.finish(writer, taken, secrets);
         }
     }
 

@@ -2,6 +2,7 @@ package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.metaserver.MetaServer;
@@ -12,13 +13,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The process whose metadata are backed up.
  *
  * @param release the release of the process's program
  * @param directories its own, in which no backup may be kept
- * @param belongings the files that a start needs besides the metadata groups
+ * @param belongings the files that a start needs besides the metadata groups and the cluster key
  */
 public record BackupSource(
         MetaServer meta, MetaServerIdentity identity, String release, List<String> directories, Belongings belongings) {
@@ -31,9 +33,16 @@ public record BackupSource(
     /** Where the cluster's key is in a backup. */
     public static final String CLUSTER_KEY = "keys/" + ClusterKey.FILE;
 
-    /** Adds the files beside the groups, and makes the backup count. */
-    BackupSummary finish(BackupWriter writer, MetadataImages images) throws IOException {
-        for (Map.Entry<String, byte[]> file : belongings.read().entrySet()) {
+    /**
+     * Adds the files beside the groups, and makes the backup count.
+     *
+     * @param secrets those that open the backup
+     */
+    BackupSummary finish(BackupWriter writer, MetadataImages images, Bound<?> secrets) throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>(belongings.read());
+        // The key is taken last, so it opens the images, and shows whether anything above belongs to a renewal.
+        files.put(CLUSTER_KEY, secrets.requireClusterKey().bytes());
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
             writer.add(file.getKey(), file.getValue().length, new ByteArrayInputStream(file.getValue()));
         }
         return writer.finish(new ClusterPoint(release, images.version(), images.applied()));

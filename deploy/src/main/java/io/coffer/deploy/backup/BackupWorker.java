@@ -1,6 +1,7 @@
 package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.ExpiryRule;
 import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.backup.job.BackupHealth;
@@ -118,11 +119,12 @@ public final class BackupWorker implements AutoCloseable, Measured {
 
     private void findWork() throws BackupException {
         NodeId self = source.identity().node();
-        BackupAgenda agenda = jobs.agenda();
+        Optional<Bound<BackupAgenda>> bound = jobs.boundAgenda().filter(found -> !found.isPaused());
+        BackupAgenda agenda = bound.map(Bound::value).orElse(BackupAgenda.EMPTY);
         hasAgenda = agenda.active().isPresent() || agenda.schedule().isPresent();
         Optional<BackupJob> own = agenda.active().filter(job -> job.node().equals(self));
         if (own.isPresent()) {
-            take(own.get(), agenda);
+            take(own.get(), bound.orElseThrow());
         } else if (agenda.due(clock.millis())
                 .flatMap(schedule -> agenda.writerOf(schedule.order(), map.get()))
                 .equals(Optional.of(self))) {
@@ -130,15 +132,16 @@ public final class BackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    private void take(BackupJob job, BackupAgenda agenda) throws BackupException {
+    private void take(BackupJob job, Bound<BackupAgenda> agenda) throws BackupException {
         if (job.progress().state() == BackupJob.State.RUNNING) {
             jobs.report(job.number(), job.progress().failed("the server was restarted while it wrote the backup"));
         } else if (jobs.report(job.number(), BackupJob.Progress.running(0, 0))) {
-            Optional<ExpiryRule> keep = agenda.schedule()
+            Optional<ExpiryRule> keep = agenda.value()
+                    .schedule()
                     .filter(schedule -> job.scheduled() && schedule.order().equals(job.order()))
                     .map(schedule -> new ExpiryRule(
                             schedule.keep().last(), schedule.keep().days(), schedule.every()));
-            BackupRun run = new BackupRun(source, jobs, clock, job, keep);
+            BackupRun run = new BackupRun(source, jobs, clock, agenda.with(job), keep);
             run.start();
             current = run;
         }

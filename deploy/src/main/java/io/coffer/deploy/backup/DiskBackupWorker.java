@@ -1,6 +1,7 @@
 package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.backup.disk.RecoveryKeys;
@@ -133,7 +134,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private void look() throws BackupException {
         rounds.removeIf(DiskRound::hasEnded);
         rounds.forEach(DiskBackupWorker::keepImages);
-        Optional<RecoveryKeys> keys = parts.values.keys();
+        Optional<Bound<RecoveryKeys>> keys = parts.values.boundKeys();
         known = keys.isPresent() ? parts.values.state() : DiskBackupState.NONE;
         ClusterMap map = parts.map.get();
         if (keys.isEmpty() || !isWriter(known, map)) {
@@ -141,9 +142,13 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             hasWork = false;
             return;
         }
-        if (keys.get().generation() != generation || !known.writer().equals(Optional.of(parts.self()))) {
+        if (keys.get().isPaused()) {
+            pause(map);
+            return;
+        }
+        if (keys.get().value().generation() != generation || !known.writer().equals(Optional.of(parts.self()))) {
             abandonAll();
-            generation = keys.get().generation();
+            generation = keys.get().value().generation();
         }
         List<DiskCopy> reachable = place(keys.get(), map);
         List<DiskCopy> outdated = outdated(reachable);
@@ -159,6 +164,14 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 || reachable.stream().anyMatch(copy -> copy.isWriting() || copy.isUnproven());
     }
 
+    /** The backup counts as behind, so a renewal that hangs raises the usual alarm. */
+    private void pause(ClusterMap map) throws BackupException {
+        abandonAll();
+        hasWork = true;
+        long now = parts.clock.millis();
+        known = parts.values.changeState(stored -> isWriter(stored, map) ? stored.paused(now) : stored);
+    }
+
     private boolean isWriter(DiskBackupState state, ClusterMap map) {
         return state.writerOn(map).equals(Optional.of(parts.self()));
     }
@@ -172,7 +185,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     }
 
     /** Returns the copies whose disks answer. */
-    private synchronized List<DiskCopy> place(RecoveryKeys keys, ClusterMap map) {
+    private synchronized List<DiskCopy> place(Bound<RecoveryKeys> keys, ClusterMap map) {
         long now = parts.clock.millis();
         avoidedSince.values().removeIf(since -> Math.abs(now - since) > AVOIDED_FOR.toMillis());
         copies.forEach((disk, copy) -> {

@@ -7,6 +7,7 @@ import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.backup.SoleWriterTarget;
 import io.coffer.common.backup.disk.RecoveryKeys;
@@ -38,7 +39,7 @@ public final class DiskCopy {
     private static final Duration LONGEST_PACING = Duration.ofSeconds(5);
 
     private final RemoteBackupDisk disk;
-    private final RecoveryKeys keys;
+    private final Bound<RecoveryKeys> keys;
     private final BackupSource source;
 
     /** Held while a backup is verified, which must not expire meanwhile. */
@@ -54,7 +55,7 @@ public final class DiskCopy {
     private volatile String problem = "";
 
     /** @param isNew whether the disk has had no copy so far */
-    DiskCopy(RemoteBackupDisk disk, RecoveryKeys keys, BackupSource source, boolean isNew) {
+    DiskCopy(RemoteBackupDisk disk, Bound<RecoveryKeys> keys, BackupSource source, boolean isNew) {
         this.unproven = isNew;
         this.disk = disk;
         this.keys = keys;
@@ -165,11 +166,12 @@ public final class DiskCopy {
             damaged = false;
         }
         try {
-            BackupRepository repository = open(disk, keys, source.identity().cluster(), round.moment.millis());
+            BackupRepository repository =
+                    open(disk, keys.value(), source.identity().cluster(), round.moment.millis());
             BackupSummary made;
             try (BackupWriter writer = repository.write()) {
                 new ImageCopy(threads, LONGEST_PACING).add(round.images, writer, _ -> {});
-                made = source.finish(writer, round.images);
+                made = source.finish(writer, round.images, keys);
             }
             expire(repository, made, threads);
             written = round.moment;
@@ -207,7 +209,7 @@ public final class DiskCopy {
 
     private void fail(Exception failure) {
         String reason = failure instanceof IOException ? String.valueOf(failure.getMessage()) : failure.toString();
-        if (problem.isEmpty() && !Thread.currentThread().isInterrupted()) {
+        if (problem.isEmpty() && !keys.isPaused() && !Thread.currentThread().isInterrupted()) {
             LOG.warn("the metadata backup could not be copied to {}: {}", disk, reason);
         }
         problem = reason;
@@ -218,7 +220,7 @@ public final class DiskCopy {
         keeping.lock();
         try {
             BackupRepository repository =
-                    open(disk.uncached(), keys, source.identity().cluster(), nowMillis);
+                    open(disk.uncached(), keys.value(), source.identity().cluster(), nowMillis);
             repository
                     .read(readableBackups(repository).backups().getFirst().id())
                     .verify(_ -> {});

@@ -15,12 +15,17 @@ import io.coffer.common.metadata.cluster.HostConfigurations;
 import io.coffer.common.metadata.encryption.KeyStoreCodec;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.rpc.Invitation;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.feature.config.NodeSettings;
+import io.coffer.gateway.store.kms.LocalRootKey;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -41,17 +46,20 @@ public final class HostSurvey {
     private final DiskBackups values;
     private final Changes changes;
     private final Supplier<Map<NodeId, NodeSettings>> settings;
-    private final String builtInKey;
+    private final LiveClusterKey clusterKey;
     private long askedNanos = System.nanoTime() - PAUSE.toNanos();
     private boolean complete;
 
     /**
      * @param settings asks all gateways, metaservers and dataservers, and returns the answers that have come
-     * @param builtInKey the name of the cluster key as an encryption key, which a recovery need not ask for
+     * @param clusterKey its versions are encryption keys that a recovery need not ask for
      */
     public HostSurvey(
-            DiskBackups values, Changes changes, Supplier<Map<NodeId, NodeSettings>> settings, String builtInKey) {
-        this.builtInKey = builtInKey;
+            DiskBackups values,
+            Changes changes,
+            Supplier<Map<NodeId, NodeSettings>> settings,
+            LiveClusterKey clusterKey) {
+        this.clusterKey = clusterKey;
         this.values = values;
         this.changes = changes;
         this.settings = settings;
@@ -119,10 +127,14 @@ public final class HostSurvey {
     }
 
     private SortedSet<String> rootKeys() throws BackupException {
-        return KeyStoreCodec.decodeKeys(values.value(ValueNames.KEY_STORE)).stream()
+        ByteBuffer stored = values.value(ValueNames.KEY_STORE);
+        Set<String> builtIn = clusterKey.get().versions().stream()
+                .map(version -> new LocalRootKey(version, new SecureRandom()).name())
+                .collect(Collectors.toSet());
+        return KeyStoreCodec.decodeKeys(stored).stream()
                 .flatMap(key -> key.versions().stream())
                 .map(MasterKey.Version::root)
-                .filter(name -> !name.equals(builtInKey))
+                .filter(name -> !builtIn.contains(name))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -1,6 +1,7 @@
 package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.backup.disk.RecoveryKey;
@@ -18,7 +19,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.seal.LiveClusterKey;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.metaserver.join.AuthorityDocument;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -51,9 +52,9 @@ public final class SeedKeeper {
     private final DiskBackupWorker.Parts parts;
     private final DiskBackupWorker writer;
     private final HostSurvey hosts;
-    private final LiveClusterKey clusterKey;
+
     private final Map<DiskId, Visit> visits = new ConcurrentHashMap<>();
-    private @Nullable ByteBuffer authority;
+
     private @Nullable Seed last;
     private volatile boolean hasWork;
 
@@ -62,12 +63,10 @@ public final class SeedKeeper {
 
     private record Visit(Wanted wanted, long millis) {}
 
-    public SeedKeeper(
-            DiskBackupWorker.Parts parts, DiskBackupWorker writer, HostSurvey hosts, LiveClusterKey clusterKey) {
+    public SeedKeeper(DiskBackupWorker.Parts parts, DiskBackupWorker writer, HostSurvey hosts) {
         this.parts = parts;
         this.writer = writer;
         this.hosts = hosts;
-        this.clusterKey = clusterKey;
     }
 
     public Job job() {
@@ -80,7 +79,7 @@ public final class SeedKeeper {
     private void look() throws BackupException {
         hasWork = false;
         ClusterMap map = parts.map().get();
-        Optional<RecoveryKeys> stored = parts.values().keys();
+        Optional<Bound<RecoveryKeys>> stored = parts.values().boundKeys();
         DiskBackupState state = parts.values().state();
         if (!state.writerOn(map).equals(Optional.of(parts.self()))) {
             visits.clear();
@@ -97,12 +96,20 @@ public final class SeedKeeper {
         if (stored.isEmpty()) {
             return;
         }
-        RecoveryKeys keys = stored.get();
+        RecoveryKeys keys = stored.get().value();
+        ByteBuffer authority = parts.values().value(ValueNames.AUTHORITY);
+        // The key is taken after the authority, so a renewal that has replaced that one pauses the seeds.
+        Optional<ClusterKey> clusterKey = stored.get().clusterKey();
+        if (clusterKey.isEmpty()) {
+            hasWork = true;
+            return;
+        }
         int version = parts.values()
                 .ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
                 .version();
         Seed seed = unlessEqual(new Seed(
-                authority(),
+                ByteBuffer.wrap(AuthorityDocument.open(authority, clusterKey.get(), new SecureRandom())
+                        .encode()),
                 ByteBuffer.wrap(clusterKey.get().bytes()),
                 version,
                 map,
@@ -119,8 +126,8 @@ public final class SeedKeeper {
             hasWork = true;
             return;
         }
-        // The writer's change of its disks wakes no job.
-        hasWork |= state.disks().stream().anyMatch(map::isDraining);
+        // The writer's changes of its state wake no job.
+        hasWork |= state.disks().stream().anyMatch(map::isDraining) || !proven && state.generation() != 0;
         visits.keySet().removeIf(disk -> !map.disks().containsKey(disk) || leaving.contains(disk));
         Function<Disk, Wanted> wanted = disk -> new Wanted(
                 keys.generation(),
@@ -235,14 +242,5 @@ public final class SeedKeeper {
         } catch (FileNotFoundException | DamagedException e) {
             return Optional.empty();
         }
-    }
-
-    private ByteBuffer authority() throws BackupException {
-        if (authority == null) {
-            authority = ByteBuffer.wrap(AuthorityDocument.open(
-                            parts.values().value(ValueNames.AUTHORITY), clusterKey.get(), new SecureRandom())
-                    .encode());
-        }
-        return authority;
     }
 }

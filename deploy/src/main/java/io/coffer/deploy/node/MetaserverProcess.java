@@ -159,8 +159,7 @@ public final class MetaserverProcess implements RoleProcess {
             BackupSource source = role.startBackups(
                     gateway,
                     List.of(config.node().directory()),
-                    () -> new TreeMap<>(
-                            Map.of(BackupSource.CLUSTER_KEY, key.get().bytes())),
+                    TreeMap::new,
                     (backup, states) -> ClusterRestore.Secrets.of(backup, states, context.random()));
             role.startDiskBackup(gateway, source, remote, key);
             this.admin = gateway.serveAdminOnly();

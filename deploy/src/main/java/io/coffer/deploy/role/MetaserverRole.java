@@ -16,7 +16,6 @@ import io.coffer.deploy.backup.SeedKeeper;
 import io.coffer.deploy.config.LifecycleConfig;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.gateway.feature.inspect.StoredBackups;
-import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.peer.Peers;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerIdentity;
@@ -106,12 +105,8 @@ public final class MetaserverRole {
                 new DiskBackupWorker.Parts(source, values, admin.gateway().backups(), stores, map, context.clock());
         DiskBackupWorker writer = context.resources().add(new DiskBackupWorker(context.scheduler(), parts));
         context.metrics().observe(writer);
-        HostSurvey hosts = new HostSurvey(
-                values,
-                context.metadata().changes(),
-                admin.gateway()::nodeSettings,
-                new LocalRootKey(key.get(), context.random()).name());
-        context.resources().add(context.scheduler().start(new SeedKeeper(parts, writer, hosts, key).job()));
+        HostSurvey hosts = new HostSurvey(values, context.metadata().changes(), admin.gateway()::nodeSettings, key);
+        context.resources().add(context.scheduler().start(new SeedKeeper(parts, writer, hosts).job()));
     }
 
     /** The reason why the metadata groups cannot serve now; empty if they can. It does not wait for any disk. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.backup.job.BackupHealth;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BackupPaceTest {
@@ -23,7 +22,7 @@ class BackupPaceTest {
 
     @Test
     void latenessBeginsWhenTheBackupIsOverdue() {
-        BackupAgenda unscheduled = new BackupAgenda(Optional.empty(), Optional.empty());
+        BackupAgenda unscheduled = BackupAgenda.EMPTY;
         long now = 1 + Duration.ofHours(30).toMillis();
         assertThat(new BackupHealth(1, true, "").lateness(unscheduled, now)).hasHours(4);
         assertThat(BackupHealth.NONE.lateness(unscheduled, now)).isZero();

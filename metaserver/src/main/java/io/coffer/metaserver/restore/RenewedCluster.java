@@ -1,6 +1,8 @@
 package io.coffer.metaserver.restore;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.Bound;
+import io.coffer.common.backup.BoundValue;
 import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.backup.disk.RecoveryKeys;
 import io.coffer.common.backup.job.BackupAgenda;
@@ -22,6 +24,8 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.rewrite.ConversionProgress;
+import io.coffer.common.renewal.Renewal;
+import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
@@ -41,6 +45,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -98,6 +103,7 @@ final class RenewedCluster {
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.RENAME_HOLD));
         // A request may have been vetoed or used since the backup.
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.APPROVALS));
+        endRenewal();
         // A token may have been withdrawn or used since the backup.
         each(tx, ClusterRows.TOKENS, 't', (row, _) -> tx.delete(ClusterRows.TOKENS, row));
         // The restored objects may have plaintext again, and the disks may have more of it than the backup knows.
@@ -115,15 +121,15 @@ final class RenewedCluster {
         }
         DocumentReply agenda = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_JOBS));
         if (agenda != null) {
-            put(
-                    ValueNames.BACKUP_JOBS,
-                    BackupAgenda.open(agenda.value(), sealer).withoutJob().seal(sealer));
+            Bound<BackupAgenda> bound = BoundValue.open(agenda.value(), sealer, BackupAgenda::open);
+            BackupAgenda next = bound.isPaused() ? bound.value().renewed(nowMillis) : bound.value();
+            put(ValueNames.BACKUP_JOBS, next.withoutJob().seal(sealer.newestOnly()));
         }
         DocumentReply keys = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.RECOVERY_KEYS));
         if (keys != null) {
             put(
                     ValueNames.RECOVERY_KEYS,
-                    RecoveryKeys.open(keys.value(), sealer).restored(nowMillis).seal(sealer));
+                    RecoveryKeys.open(keys.value(), sealer).restored(nowMillis).seal(sealer.newestOnly()));
             put(ValueNames.DISK_BACKUP, DiskBackupState.NONE.encode());
         }
         each(
@@ -154,6 +160,23 @@ final class RenewedCluster {
             }
         });
         return partitions;
+    }
+
+    /** The driver of a renewal is gone with its secrets. A renewal that had not finished does not count as one. */
+    private void endRenewal() {
+        DocumentReply stored = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.RENEWAL));
+        if (stored == null || !stored.value().hasRemaining()) {
+            return;
+        }
+        Optional<Renewal> left;
+        try {
+            Renewal last = Renewal.decode(stored.value());
+            left = last.step() == RenewalStep.DONE ? Optional.of(last) : last.dropped();
+        } catch (IllegalArgumentException e) {
+            // An intruder may have written it, and must not be able to prevent a restore.
+            left = Optional.empty();
+        }
+        put(ValueNames.RENEWAL, left.map(Renewal::encode).orElse(ByteBuffer.allocate(0)));
     }
 
     /** The copies of the ledger and of the allowances disagree, so both start again without grants. */

@@ -44,7 +44,6 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.StandInsReply;
 import io.coffer.common.seal.ClusterKey;
-import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.background.MemoryCluster;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.BucketGroupQueries;
@@ -82,6 +81,8 @@ abstract class RestoreFixture {
 
     /** In place of a disk: the chunk of this slot is nowhere. */
     static final int GONE = -1;
+
+    ClusterKey clusterKey = ClusterKey.of(new byte[ClusterKey.BYTES]);
 
     @TempDir(factory = MemoryTempDirFactory.class)
     private Path temp;
@@ -238,7 +239,7 @@ abstract class RestoreFixture {
         restored.renew(
                 CLUSTER,
                 new BackupNotes(UUID.randomUUID(), takenMillis),
-                new Sealer(new byte[ClusterKey.BYTES], new SecureRandom()),
+                clusterKey.sealer(new SecureRandom()),
                 Optional.empty(),
                 takenMillis + 30 * DAY);
         try (Snapshot rows = restored.store(GROUP).snapshot()) {

@@ -1,6 +1,7 @@
 package io.coffer.common.backup.disk;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
@@ -75,6 +76,13 @@ public record DiskBackupState(
     public DiskBackupState withCleared(List<DiskId> other) {
         return new DiskBackupState(
                 writer, generation, disks, marks, takenMillis, verifiedMillis, behindSinceMillis, problem, other);
+    }
+
+    /** The state while the backup waits for a new recovery key. */
+    public DiskBackupState paused(long nowMillis) {
+        long since = behindSinceMillis == 0 ? nowMillis : behindSinceMillis;
+        return new DiskBackupState(
+                writer, generation, disks, marks, takenMillis, verifiedMillis, since, Bound.PAUSED, cleared);
     }
 
     /** Whether a disk may have a seed or a copy. */

@@ -1,6 +1,8 @@
 package io.coffer.common.backup.disk;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.Bound;
+import io.coffer.common.backup.BoundValue;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Query;
@@ -23,7 +25,7 @@ public final class DiskBackups {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final TimedCalls<BackupException> calls;
-    private final NamedValue<Optional<RecoveryKeys>, BackupException> keys;
+    private final BoundValue<RecoveryKeys> keys;
     private final NamedValue<DiskBackupState, BackupException> state;
     private final NamedValue<HostConfigurations, BackupException> hosts;
     private final InstantSource clock;
@@ -37,12 +39,7 @@ public final class DiskBackups {
                 random,
                 TIMEOUT,
                 cause -> new BackupException("the metadata do not answer: " + cause.getMessage()));
-        this.keys = new NamedValue<>(
-                calls,
-                ValueNames.RECOVERY_KEYS,
-                Optional.empty(),
-                bytes -> Optional.of(RecoveryKeys.open(bytes, sealer)),
-                value -> value.orElseThrow().seal(sealer));
+        this.keys = new BoundValue<>(calls, ValueNames.RECOVERY_KEYS, sealer, RecoveryKeys::open, RecoveryKeys::seal);
         this.state = DiskBackupState.in(calls);
         this.hosts = new NamedValue<>(
                 calls,
@@ -55,12 +52,46 @@ public final class DiskBackups {
 
     /** Empty while the backup is switched off. */
     public Optional<RecoveryKeys> keys() throws BackupException {
-        return keys.read().value();
+        return keys.read().map(Bound::value);
+    }
+
+    /** The same for a writer of the backup. */
+    public Optional<Bound<RecoveryKeys>> boundKeys() throws BackupException {
+        return keys.read();
+    }
+
+    /** Whether no key may be offered or confirmed now. */
+    public boolean awaitsRenewal() throws BackupException {
+        return keys.awaitsRenewal();
+    }
+
+    /**
+     * Puts a key in effect at once, for a renewal of the secrets. It does nothing while the backup is switched off, or if it was done before.
+     *
+     * @param shown empty if the backup was off when the renewal began, so that it gets a key that nobody has seen
+     */
+    public void renewKey(Optional<RecoveryKey> shown) throws BackupException {
+        long written = state().generation();
+        try {
+            keys.renew(before -> before.filter(bound -> !bound.isPaused())
+                    .map(Bound::value)
+                    .filter(done -> shown.map(done.key()::equals).orElse(true))
+                    .orElseGet(() -> RecoveryKeys.renewed(
+                            shown.orElseGet(() -> RecoveryKey.make(random)),
+                            shown.isPresent(),
+                            Math.max(
+                                    written,
+                                    before.map(bound -> bound.value().generation())
+                                            .orElse(0L)),
+                            clock.millis())));
+        } catch (RefusedException e) {
+            throw calls.failure(e);
+        }
     }
 
     /** Switches the backup of a new cluster on, with a key that the first {@link #offerKey} shows. */
     public void switchOn() throws BackupException {
-        update(keys, before -> before.or(this::firstKeys));
+        changeKeys(before -> before.or(this::firstKeys));
     }
 
     private Optional<RecoveryKeys> firstKeys() {
@@ -69,17 +100,15 @@ public final class DiskBackups {
 
     /** Returns a key that nobody has seen, and switches the backup on if it is off. */
     public RecoveryKey offerKey() throws BackupException {
-        return update(keys, before -> before.or(this::firstKeys).map(old -> old.offering(RecoveryKey.make(random))))
+        return changeKeys(before -> before.or(this::firstKeys).map(old -> old.offering(RecoveryKey.make(random))))
                 .orElseThrow()
                 .newest();
     }
 
     /** Notes that an operator has stored a key, which makes a replacement take effect. Returns false, and changes nothing, unless it is the newest key. */
     public boolean confirmKey(RecoveryKey stored) throws BackupException {
-        return update(
-                        keys,
-                        before -> before.map(
-                                old -> old.confirming(stored, clock.millis()).orElse(old)))
+        return changeKeys(before ->
+                        before.map(old -> old.confirming(stored, clock.millis()).orElse(old)))
                 .filter(after -> after.key().equals(stored) && after.next().isEmpty())
                 .isPresent();
     }
@@ -109,6 +138,14 @@ public final class DiskBackups {
     public <R extends Reply> R ask(GroupId group, Query<R> query) throws BackupException {
         try {
             return calls.query(group, query);
+        } catch (RefusedException e) {
+            throw calls.failure(e);
+        }
+    }
+
+    private Optional<RecoveryKeys> changeKeys(UnaryOperator<Optional<RecoveryKeys>> rule) throws BackupException {
+        try {
+            return keys.update(rule);
         } catch (RefusedException e) {
             throw calls.failure(e);
         }

@@ -37,6 +37,11 @@ public record RecoveryKeys(
         return new RecoveryKeys(after(0, nowMillis), key, false, false, Optional.empty(), 0);
     }
 
+    /** The value after a renewal of the secrets. The earlier generations go as soon as this one is verified. */
+    static RecoveryKeys renewed(RecoveryKey key, boolean shown, long former, long nowMillis) {
+        return new RecoveryKeys(after(former, nowMillis), key, shown, false, Optional.empty(), 0);
+    }
+
     /** Generations follow the clock, so that a restore of an old backup also passes the later ones. */
     private static long after(long generation, long nowMillis) {
         return Math.max(generation + 1, nowMillis);

@@ -2,6 +2,7 @@ package io.coffer.common.backup.job;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
@@ -12,23 +13,54 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The last job and the schedule of a cluster: a named value of the system group, sealed because orders hold secrets. Its methods are the rules by
  * which it changes. See docs/internals/formats/backup-jobs.md.
+ *
+ * @param stopped whether a renewal of the secrets has ended the backups, and none has taken their place
+ * @param retired the {@linkplain BackupOrder#keyDigest digests} of the passphrases that were stored before a renewal
  */
-public record BackupAgenda(Optional<BackupJob> job, Optional<BackupSchedule> schedule) {
-
-    static final BackupAgenda EMPTY = new BackupAgenda(Optional.empty(), Optional.empty());
+public record BackupAgenda(
+        Optional<BackupJob> job, Optional<BackupSchedule> schedule, boolean stopped, List<String> retired) {
+    public static final BackupAgenda EMPTY = new BackupAgenda(Optional.empty(), Optional.empty(), false, List.of());
 
     /** The schedule leaves a job that has ended in place for this long, so that whoever waits for it sees its result. */
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final String SEALED_OF = "document:" + ValueNames.BACKUP_JOBS;
 
+    public BackupAgenda {
+        retired = List.copyOf(retired);
+    }
+
+    /** The agenda after a renewal of the secrets. */
+    public BackupAgenda renewed(long nowMillis) {
+        Stream<String> known = Stream.concat(
+                        job.map(BackupJob::order).stream(), schedule.map(BackupSchedule::order).stream())
+                .flatMap(order -> order.keyDigest().stream());
+        return new BackupAgenda(
+                active().map(pending -> pending.reporting(pending.progress().failed(Bound.PAUSED), nowMillis))
+                        .or(() -> job),
+                Optional.empty(),
+                stopped || job.isPresent() || schedule.isPresent(),
+                Stream.concat(retired.stream(), known).distinct().toList());
+    }
+
+    /** Whether an intruder may know the passphrase of an order. */
+    public boolean hasRetired(BackupOrder order) {
+        return order.keyDigest().filter(retired::contains).isPresent();
+    }
+
+    BackupAgenda scheduling(Optional<BackupSchedule> next) {
+        return new BackupAgenda(job, next, stopped && next.isEmpty(), retired);
+    }
+
     BackupAgenda at(long nowMillis) {
-        return new BackupAgenda(job.map(last -> last.at(nowMillis)), schedule);
+        return new BackupAgenda(job.map(last -> last.at(nowMillis)), schedule, stopped, retired);
     }
 
     /** The job that waits or runs. */
@@ -64,23 +96,28 @@ public record BackupAgenda(Optional<BackupJob> job, Optional<BackupSchedule> sch
         return new BackupAgenda(
                 Optional.of(new BackupJob(
                         number, order, scheduled, writer, nowMillis, nowMillis, BackupJob.Progress.WAITING)),
-                scheduled ? schedule.map(planned -> planned.afterAttempt(nowMillis)) : schedule);
+                scheduled ? schedule.map(planned -> planned.afterAttempt(nowMillis)) : schedule,
+                stopped,
+                retired);
     }
 
     BackupAgenda report(BackupJob running, BackupJob.Progress progress, long nowMillis) {
         boolean served = running.scheduled() && progress.state() == BackupJob.State.DONE;
         return new BackupAgenda(
                 Optional.of(running.reporting(progress, nowMillis)),
-                served ? schedule.map(planned -> planned.afterSuccess(running.begunMillis())) : schedule);
+                served ? schedule.map(planned -> planned.afterSuccess(running.begunMillis())) : schedule,
+                stopped && progress.state() != BackupJob.State.DONE,
+                retired);
     }
 
     /** The agenda for restored metadata, in which the job that made their backup still seems to run. */
     public BackupAgenda withoutJob() {
-        return new BackupAgenda(Optional.empty(), schedule);
+        return new BackupAgenda(Optional.empty(), schedule, stopped, retired);
     }
 
     public ByteBuffer seal(Sealer sealer) {
-        JobMessages.Agenda.Builder m = JobMessages.Agenda.newBuilder();
+        JobMessages.Agenda.Builder m =
+                JobMessages.Agenda.newBuilder().setStopped(stopped).addAllRetired(retired);
         job.ifPresent(last -> m.setJob(last.encode()));
         schedule.ifPresent(planned -> m.setSchedule(planned.encode()));
         return sealer.seal(SEALED_OF, m.build().toByteArray());
@@ -91,7 +128,9 @@ public record BackupAgenda(Optional<BackupJob> job, Optional<BackupSchedule> sch
             JobMessages.Agenda m = JobMessages.Agenda.parseFrom(sealer.open(SEALED_OF, sealed));
             return new BackupAgenda(
                     m.hasJob() ? Optional.of(BackupJob.decode(m.getJob())) : Optional.empty(),
-                    m.hasSchedule() ? Optional.of(BackupSchedule.decode(m.getSchedule())) : Optional.empty());
+                    m.hasSchedule() ? Optional.of(BackupSchedule.decode(m.getSchedule())) : Optional.empty(),
+                    m.getStopped(),
+                    m.getRetiredList());
         } catch (GeneralSecurityException | InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new BackupException("the jobs and the schedule of backups can't be read: " + e.getMessage());
         }

@@ -18,6 +18,13 @@ public record BackupHealth(long lastMillis, boolean overdue, String problem) {
     /** How old a backup may be without a schedule: a daily one, with time to make it. */
     private static final Duration UNSCHEDULED_AGE = Duration.ofHours(26);
 
+    private static final String STOPPED = "the outside backups have stopped, because the secrets were renewed";
+
+    /** Whether the backups need a new location and passphrase. */
+    public boolean isStopped() {
+        return problem.equals(STOPPED);
+    }
+
     /** The time since the newest backup became overdue. It is not positive while the backup is recent, or if there is none. */
     public Duration lateness(BackupAgenda agenda, long nowMillis) {
         return lastMillis == 0
@@ -34,6 +41,9 @@ public record BackupHealth(long lastMillis, boolean overdue, String problem) {
     static BackupHealth of(long lastMillis, BackupAgenda agenda, long nowMillis) {
         Duration allowed = allowedAge(agenda);
         boolean overdue = lastMillis == 0 ? agenda.schedule().isPresent() : nowMillis - lastMillis > allowed.toMillis();
+        if (agenda.stopped()) {
+            return new BackupHealth(lastMillis, overdue, STOPPED);
+        }
         List<String> problems = new ArrayList<>();
         if (overdue) {
             problems.add(

@@ -1,6 +1,8 @@
 package io.coffer.common.backup.job;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.Bound;
+import io.coffer.common.backup.BoundValue;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataClient;
@@ -40,7 +42,7 @@ public final class BackupJobs {
     private static final Duration SPLIT_PAUSE = Duration.ofMillis(100);
 
     private final TimedCalls<BackupException> calls;
-    private final NamedValue<BackupAgenda, BackupException> agenda;
+    private final BoundValue<BackupAgenda> agenda;
     private final NamedValue<Optional<BackupNotes>, BackupException> notes;
     private final NamedValue<BackupMarks, BackupException> marks;
     private final InstantSource clock;
@@ -48,12 +50,7 @@ public final class BackupJobs {
     /** @param sealer seals with the cluster's key */
     public BackupJobs(MetadataClient metadata, Sealer sealer, InstantSource clock, RandomGenerator random) {
         this.calls = new TimedCalls<>(metadata, clock::millis, random, TIMEOUT, BackupJobs::failure);
-        this.agenda = new NamedValue<>(
-                calls,
-                ValueNames.BACKUP_JOBS,
-                BackupAgenda.EMPTY,
-                bytes -> BackupAgenda.open(bytes, sealer),
-                value -> value.seal(sealer));
+        this.agenda = new BoundValue<>(calls, ValueNames.BACKUP_JOBS, sealer, BackupAgenda::open, BackupAgenda::seal);
         this.notes = new NamedValue<>(
                 calls,
                 ValueNames.BACKUP_NOTES,
@@ -66,7 +63,27 @@ public final class BackupJobs {
     }
 
     public BackupAgenda agenda() throws BackupException {
-        return agenda.read().value().at(clock.millis());
+        return boundAgenda().map(Bound::value).orElse(BackupAgenda.EMPTY);
+    }
+
+    /** The same for a writer of backups; empty before the first order. */
+    public Optional<Bound<BackupAgenda>> boundAgenda() throws BackupException {
+        return agenda.read().map(bound -> bound.with(bound.value().at(clock.millis())));
+    }
+
+    /** Whether no backup may be ordered now. */
+    public boolean awaitsRenewal() throws BackupException {
+        return agenda.awaitsRenewal();
+    }
+
+    /** Ends the schedule and the pending job, because an intruder knows their passphrases. */
+    public void stopForRenewal() throws BackupException {
+        try {
+            agenda.renew(before ->
+                    before.map(Bound::value).orElse(BackupAgenda.EMPTY).renewed(clock.millis()));
+        } catch (RefusedException e) {
+            throw failure(e);
+        }
     }
 
     /** The time by which backups expire. */
@@ -102,16 +119,20 @@ public final class BackupJobs {
 
     /** Replaces the schedule, or ends it. */
     public void schedule(Optional<BackupSchedule> schedule) throws BackupException {
-        change(before -> Optional.of(new BackupAgenda(before.job(), schedule)));
+        change(before -> Optional.of(before.scheduling(schedule)));
     }
 
     /** @param rule gives the next value, or nothing to leave it as it is */
     private Optional<BackupAgenda> change(Function<BackupAgenda, Optional<BackupAgenda>> rule) throws BackupException {
         List<Optional<BackupAgenda>> results = new ArrayList<>();
-        update(agenda, before -> {
-            results.add(rule.apply(before.at(clock.millis())));
-            return results.getLast().orElse(before);
-        });
+        try {
+            var _ = agenda.update(before -> {
+                results.add(rule.apply(before.orElse(BackupAgenda.EMPTY).at(clock.millis())));
+                return results.getLast().or(() -> before);
+            });
+        } catch (RefusedException e) {
+            throw failure(e);
+        }
         return results.getLast();
     }
 

@@ -1,6 +1,10 @@
 package io.coffer.common.backup.job;
 
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupKey;
 import io.coffer.proto.backup.JobMessages;
+import java.util.Base64;
+import java.util.Optional;
 
 /**
  * Where an operator wants a backup to go, with the secrets that open the location.
@@ -26,6 +30,15 @@ public record BackupOrder(
         String authorities) {
     BackupOrder withoutSecrets() {
         return new BackupOrder(location, "", takeOver, endpoint, region, "", "", node, "", "");
+    }
+
+    /** The same for all files with one passphrase; empty without a usable one. */
+    Optional<String> keyDigest() {
+        try {
+            return Optional.of(BackupKey.ofFile(Base64.getDecoder().decode(key)).digest());
+        } catch (BackupException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     public BackupOrder takingOver() {

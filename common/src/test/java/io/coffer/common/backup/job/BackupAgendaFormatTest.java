@@ -8,9 +8,11 @@ import io.coffer.common.backup.ExpiryRule;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,9 @@ final class BackupAgendaFormatTest {
                     3,
                     4,
                     new BackupJob.Progress(BackupJob.State.DONE, 5, 6, 7, "i", "p"))),
-            Optional.of(new BackupSchedule(ORDER, Duration.ofHours(1), new ExpiryRule(8, 9), 10)));
+            Optional.of(new BackupSchedule(ORDER, Duration.ofHours(1), new ExpiryRule(8, 9), 10)),
+            false,
+            List.of());
 
     private final Sealer sealer = new Sealer(new byte[ClusterKey.BYTES], new SecureRandom());
 
@@ -42,6 +46,17 @@ final class BackupAgendaFormatTest {
                 .isEqualTo(GOLDEN);
         assertThat(BackupAgenda.open(sealer.seal(SEALED_OF, HexFormat.of().parseHex(GOLDEN)), sealer))
                 .isEqualTo(AGENDA);
+    }
+
+    @Test
+    void aRenewalLeavesItsMarkAndTheDigestOfThePassphrase() throws Exception {
+        BackupAgenda renewed = AGENDA.withoutJob().renewed(11);
+        assertThat(HexFormat.of().formatHex(sealer.open(SEALED_OF, renewed.seal(sealer))))
+                .isEqualTo("18012240"
+                        + HexFormat.of()
+                                .formatHex("c06f33c4e31ccd4beab6c0e4456f8b3d8358bf4e0359b4399465dca6a38656f5"
+                                        .getBytes(StandardCharsets.US_ASCII)));
+        assertThat(BackupAgenda.open(renewed.seal(sealer), sealer)).isEqualTo(renewed);
     }
 
     @Test

@@ -61,7 +61,9 @@ final class UpkeepAlarms {
                     kind.of(
                             "metadata backup",
                             Wording.sentence(backups.problem()),
-                            "Check the backup location. Then run 'coffer admin backup now', or 'coffer admin backup create' if there is no schedule."));
+                            backups.isStopped()
+                                    ? "Schedule them with a new location and a new passphrase: 'coffer admin backup schedule PLACE --key-file FILE'."
+                                    : "Check the backup location. Then run 'coffer admin backup now', or 'coffer admin backup create' if there is no schedule."));
         }
     }
 

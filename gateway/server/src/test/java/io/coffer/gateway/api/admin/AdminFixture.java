@@ -20,6 +20,7 @@ import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.relay.Relay;
 import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.Wiring;
 import io.coffer.gateway.access.auth.AuthSettings;
@@ -95,8 +96,8 @@ abstract class AdminFixture {
     long now = 1_700_000_000_000L;
     final InstantSource clock = () -> Instant.ofEpochMilli(now);
     final Random random = new Random(1);
-    final SecretSealer sealer =
-            new SecretSealer(ClusterKey.make(new SecureRandom()).sealer(new SecureRandom()));
+    final LiveClusterKey clusterKey = new LiveClusterKey(ClusterKey.make(new SecureRandom()));
+    final SecretSealer sealer = new SecretSealer(clusterKey.sealer(new SecureRandom()));
     final List<DiskStatus> diskStatuses = new ArrayList<>();
     final Map<NodeId, ChunkStore> hosts = new ConcurrentHashMap<>();
     volatile boolean nodesAnswer = true;

@@ -33,6 +33,7 @@ final class BackupOperations {
 
     private final MetadataService metadata;
     private final BackupJobs jobs;
+
     private final Peers peers;
     private final InstantSource clock;
 
@@ -116,6 +117,7 @@ final class BackupOperations {
     /** Needs no passphrase, because the schedule stores it. */
     ListedBackup runSchedule(AdminRequest request)
             throws AdminException, RefusedException, RequestException, BackupException {
+        refuseAmidRenewal(jobs.awaitsRenewal());
         BackupOrder order = schedule().order();
         return begin(request.switchedOn("takeOver") ? order.takingOver() : order);
     }
@@ -226,10 +228,21 @@ final class BackupOperations {
         }
     }
 
-    private BackupOrder order(AdminRequest request, boolean takeOver) throws AdminException, RequestException {
+    /** A backup contains the new cluster key, so a stolen credential must neither order one nor get its key. */
+    static void refuseAmidRenewal(boolean isAwaited) throws AdminException {
+        if (isAwaited) {
+            throw new AdminException(
+                    409,
+                    "RenewalRunning",
+                    "the secrets are being renewed: try again when 'coffer admin secrets renew' has finished");
+        }
+    }
+
+    private BackupOrder order(AdminRequest request, boolean takeOver) throws AdminException, BackupException {
+        refuseAmidRenewal(jobs.awaitsRenewal());
         String sessionToken = SecretText.strip(request.optional("sessionToken"));
         String authorities = request.optional("authorities");
-        return new BackupOrder(
+        BackupOrder order = new BackupOrder(
                 request.required("location"),
                 request.optional("key"),
                 takeOver,
@@ -240,6 +253,11 @@ final class BackupOperations {
                 request.optional("node"),
                 sessionToken,
                 authorities);
+        if (jobs.agenda().hasRetired(order)) {
+            throw AdminException.invalid(
+                    "this passphrase was stored before the secrets were renewed, so an intruder may know it: use a new location and a new passphrase");
+        }
+        return order;
     }
 
     private NodeId writerOf(BackupOrder order, ClusterMap map) throws AdminException, BackupException {

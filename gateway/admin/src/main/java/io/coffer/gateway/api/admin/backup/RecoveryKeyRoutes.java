@@ -88,12 +88,13 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
         return new ConfirmedRecoveryKey(replaced);
     }
 
-    private void requireSupport() throws AdminException, RequestException {
+    private void requireSupport() throws AdminException, BackupException {
         if (!isCluster.getAsBoolean()) {
             throw new AdminException(
                     409,
                     "OneProcess",
                     "a single node keeps its metadata on its data disks, and needs no recovery key: 'coffer admin backup schedule' keeps backups in another location");
         }
+        BackupOperations.refuseAmidRenewal(backups.awaitsRenewal());
     }
 }
