@@ -18,6 +18,11 @@ public enum JobKind {
     ADOPTION(Ownership.SHARE, Pause.ALLOWED, "", "Copies the buckets that are moving in from other stores."),
     ALARM_DELIVERY(Ownership.LEASE, Pause.REFUSED, "", "Announces alarms by e-mail and webhook."),
     ALARMS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the cluster for alarms, which the metrics then show."),
+    AUTHORITY_EXPIRY(
+            Ownership.LEADER,
+            Pause.REFUSED,
+            "",
+            "Renews the cluster's certificate authority a year before it expires."),
     /** It is late two intervals of the [schedule](docs/operate/backup.md#schedule-backups) after the newest backup. */
     BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),
     BACKUP_TARGETS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks whether backup targets are still fit."),
@@ -160,6 +165,8 @@ public enum JobKind {
             "",
             "Registers a dataserver again after a restore of the metadata."),
     RELAY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Listens at the metaservers for the questions of other nodes."),
+    RENEWAL(Ownership.LEASE, Pause.REFUSED, "", "Leads the nodes through a renewal of secrets."),
+    RENEWAL_STEPS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Carries out a node's steps of a renewal of secrets."),
     REPAIR_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Computes the rate and expected end of repair."),
     /** It is late one minute after a change, or after the start of a scan for [unsent versions](docs/use/replication.md#watch-it). */
     REPLICATION(Ownership.SHARE, Pause.ALLOWED, "", "Sends the changes of buckets to their replication destinations."),

@@ -9,7 +9,6 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.proto.rpc.RenewalMessages;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,6 +35,8 @@ public record Renewal(
         long stepMillis,
         long secretsRenewedMillis) {
 
+    private static final String FAILED = "it has failed, and must be begun again: ";
+
     public Renewal {
         members = List.copyOf(members);
     }
@@ -46,13 +47,22 @@ public record Renewal(
         CLUSTER(RenewalStep.values()),
 
         /** Only the certificate authority, because it expires. */
-        AUTHORITY(RenewalStep.TRUST, RenewalStep.PRESENT, RenewalStep.DISTRUST, RenewalStep.DONE),
+        AUTHORITY(
+                RenewalStep.TRUST,
+                RenewalStep.PRESENT,
+                RenewalStep.RECONNECT,
+                RenewalStep.DISTRUST,
+                RenewalStep.STORE_AUTHORITY,
+                RenewalStep.DONE),
 
         /** All secrets of a single node, which has no authority and no backup on its data disks. */
-        SINGLE_NODE(Arrays.stream(RenewalStep.values())
-                .filter(step -> step == RenewalStep.PREPARED
-                        || (step.isAfter(RenewalStep.SHARE_KEY) && step != RenewalStep.BACKUP))
-                .toArray(RenewalStep[]::new));
+        SINGLE_NODE(
+                RenewalStep.PREPARED,
+                RenewalStep.USE_KEY,
+                RenewalStep.CREDENTIALS,
+                RenewalStep.MASTER_KEYS,
+                RenewalStep.RESEAL,
+                RenewalStep.DONE);
 
         private final List<RenewalStep> steps;
 
@@ -76,6 +86,20 @@ public record Renewal(
         public static Member trusted(NodeId node, String from) {
             return new Member(node, from, "", false);
         }
+
+        RenewalMessages.RenewalMember toMessage() {
+            return RenewalMessages.RenewalMember.newBuilder()
+                    .setNode(IdCodec.encode(node))
+                    .setFrom(from)
+                    .setFingerprint(fingerprint)
+                    .setAwaited(awaited)
+                    .build();
+        }
+
+        public static Member fromMessage(RenewalMessages.RenewalMember message) {
+            return new Member(
+                    IdCodec.node(message.getNode()), message.getFrom(), message.getFingerprint(), message.getAwaited());
+        }
     }
 
     public static <X extends Exception> NamedValue<Optional<Renewal>, X> stored(SystemGroupCalls<X> calls) {
@@ -83,13 +107,22 @@ public record Renewal(
                 calls,
                 ValueNames.RENEWAL,
                 Optional.empty(),
-                bytes -> bytes.hasRemaining() ? Optional.of(decode(bytes)) : Optional.empty(),
+                Renewal::decodeIfIntact,
                 value -> value.map(Renewal::encode).orElse(ByteBuffer.allocate(0)));
     }
 
-    /** Whether it has begun to change the store, and has not finished. */
+    /** Whether the store is between its former secrets and new ones. A prepared renewal has a problem only if it has replaced an unfinished one. */
     public boolean isRunning() {
-        return step != RenewalStep.PREPARED && step != RenewalStep.DONE;
+        return step == RenewalStep.PREPARED ? !problem.isEmpty() : step != RenewalStep.DONE;
+    }
+
+    /** Whether it will never go on, so that only a new renewal helps. */
+    public boolean hasFailed() {
+        return problem.startsWith(FAILED);
+    }
+
+    public Renewal failed(String why) {
+        return with(members, FAILED + why);
     }
 
     /** Whether stolen credentials may still work, so that no join, outside backup or new recovery key may give the new secrets away. */
@@ -98,7 +131,11 @@ public record Renewal(
     }
 
     public boolean trusts(NodeId node) {
-        return members.stream().anyMatch(member -> member.node.equals(node));
+        return member(node).isPresent();
+    }
+
+    public Optional<Member> member(NodeId node) {
+        return members.stream().filter(member -> member.node.equals(node)).findFirst();
     }
 
     /** The value at the start of the following step. */
@@ -137,12 +174,17 @@ public record Renewal(
                 .setBegunMillis(begunMillis)
                 .setStepMillis(stepMillis)
                 .setSecretsRenewedMillis(secretsRenewedMillis);
-        members.forEach(member -> message.addMembersBuilder()
-                .setNode(IdCodec.encode(member.node))
-                .setFrom(member.from)
-                .setFingerprint(member.fingerprint)
-                .setAwaited(member.awaited));
+        members.forEach(member -> message.addMembers(member.toMessage()));
         return message.build();
+    }
+
+    /** An intruder must not be able to prevent the next renewal with a value that cannot be read. */
+    public static Optional<Renewal> decodeIfIntact(ByteBuffer bytes) {
+        try {
+            return Optional.of(decode(bytes));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     public static Renewal decode(ByteBuffer bytes) {
@@ -159,13 +201,7 @@ public record Renewal(
                 Scope.valueOf(message.getScope()),
                 IdCodec.node(message.getDriver()),
                 message.getDriverAddress(),
-                message.getMembersList().stream()
-                        .map(member -> new Member(
-                                IdCodec.node(member.getNode()),
-                                member.getFrom(),
-                                member.getFingerprint(),
-                                member.getAwaited()))
-                        .toList(),
+                message.getMembersList().stream().map(Member::fromMessage).toList(),
                 RenewalStep.valueOf(message.getStep()),
                 message.getProblem(),
                 message.getBegunMillis(),

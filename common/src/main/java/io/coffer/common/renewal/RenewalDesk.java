@@ -1,5 +1,6 @@
 package io.coffer.common.renewal;
 
+import io.coffer.proto.rpc.RenewalMessages.PreparedRenewal;
 import java.io.IOException;
 import java.util.List;
 
@@ -17,6 +18,23 @@ public interface RenewalDesk {
      * @param recoveryKey its text; empty if the store has no backup on its data disks
      */
     record Prepared(Renewal renewal, String rootAccessKey, String rootSecretKey, String recoveryKey) {
+        public PreparedRenewal toMessage() {
+            return PreparedRenewal.newBuilder()
+                    .setRenewal(renewal.toMessage())
+                    .setRootAccessKey(rootAccessKey)
+                    .setRootSecretKey(rootSecretKey)
+                    .setRecoveryKey(recoveryKey)
+                    .build();
+        }
+
+        public static Prepared fromMessage(PreparedRenewal message) {
+            return new Prepared(
+                    Renewal.fromMessage(message.getRenewal()),
+                    message.getRootAccessKey(),
+                    message.getRootSecretKey(),
+                    message.getRecoveryKey());
+        }
+
         @Override
         public String toString() {
             return "Prepared[" + renewal.id() + "]";

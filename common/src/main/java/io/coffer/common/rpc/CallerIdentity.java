@@ -1,6 +1,7 @@
 package io.coffer.common.rpc;
 
 import io.coffer.common.cluster.Node;
+import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
@@ -10,9 +11,12 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -25,7 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class CallerIdentity implements ServerInterceptor {
     private static final Context.Key<PeerIdentity> CALLER = Context.key("coffer-caller");
 
+    private static final Context.Key<Attributes> TRANSPORT = Context.key("coffer-transport");
+
     private final Set<String> openServices;
+
+    /** The certificate that a caller has shown, and the address from which it calls. */
+    public record Connection(X509Certificate certificate, InetAddress address) {}
 
     /** @param openServices full names of services that answer without a certificate */
     public CallerIdentity(Set<String> openServices) {
@@ -45,13 +54,27 @@ public final class CallerIdentity implements ServerInterceptor {
         return caller;
     }
 
-    /** The same; null for a caller without a certificate. */
+    /** The connection of the {@linkplain #current caller}. */
+    public static Connection connection() {
+        Attributes transport = Objects.requireNonNull(TRANSPORT.get());
+        try {
+            return new Connection(
+                    (X509Certificate) Objects.requireNonNull(transport.get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
+                            .getPeerCertificates()[0],
+                    ((InetSocketAddress) Objects.requireNonNull(transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)))
+                            .getAddress());
+        } catch (SSLPeerUnverifiedException e) {
+            throw unknown().asRuntimeException();
+        }
+    }
+
+    /** The same as {@link #current}, but null for a caller without a certificate. */
     public static @Nullable PeerIdentity find() {
         return CALLER.get();
     }
 
     /**
-     * The same, for what only some roles may do.
+     * The same as {@link #current}, for what only some roles may do.
      *
      * @throws StatusRuntimeException UNAUTHENTICATED, or PERMISSION_DENIED for another role
      */
@@ -75,7 +98,8 @@ public final class CallerIdentity implements ServerInterceptor {
             return refuse(call, unknown().withCause(e));
         }
         if (caller != null) {
-            return Contexts.interceptCall(Context.current().withValue(CALLER, caller), call, headers, next);
+            return Contexts.interceptCall(
+                    Context.current().withValues(CALLER, caller, TRANSPORT, call.getAttributes()), call, headers, next);
         }
         String service = call.getMethodDescriptor().getServiceName();
         return service != null && openServices.contains(service)

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -161,27 +162,47 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
      */
     public synchronized void renewBy(CertificateAuthority authority, Duration life) throws IOException {
         Current old = current;
-        if (!isExpired() && !old.urgent()) {
+        // During a renewal of the authority, the stored one may not be this node's.
+        if ((!isExpired() && !old.urgent())
+                || !authority.certificate().equals(old.identity().authority())) {
             return;
         }
         KeyPair pair = CertificateAuthority.newKeys(random);
         try {
             X509Certificate issued =
                     authority.reissue(pair.getPublic(), old.identity(), hosts.get(), clock.now(), life);
-            replace(NodeIdentity.of(pair.getPrivate(), List.of(issued), authority.certificate()));
+            replace(NodeIdentity.of(pair.getPrivate(), List.of(issued), authority.certificate())
+                    .trusting(old.identity().alsoTrusted()));
         } catch (CertificateException e) {
             throw new IOException("can't renew the certificate of " + old.identity() + ": " + e.getMessage(), e);
         }
     }
 
+    /** The names and addresses that its certificate must have. */
+    public List<String> hosts() {
+        return hosts.get();
+    }
+
+    /** Changes the identity for a renewal of the cluster's authority. A regular renewal that is under way cannot undo that. */
+    public synchronized void change(UnaryOperator<NodeIdentity> change) throws IOException {
+        NodeIdentity next = change.apply(get());
+        if (!next.equals(get())) {
+            replace(next);
+        }
+    }
+
     /** Takes another identity of the same node, and keeps it. */
-    public void replace(NodeIdentity renewed) throws IOException {
+    public synchronized void replace(NodeIdentity renewed) throws IOException {
         if (!renewed.self().equals(get().self())) {
             throw new IOException("the new certificate is of " + renewed.self());
         }
         renewed.save(keys);
-        current = current(renewed);
-        LOG.info("renewed the certificate of {}", renewed);
+        if (renewed.certificate().equals(get().certificate())) {
+            current = new Current(renewed, current.due(), current.urgent());
+        } else {
+            current = current(renewed);
+            LOG.info("renewed the certificate of {}", renewed);
+        }
     }
 
     /**
@@ -208,7 +229,7 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
         for (HostPort metaserver : metaservers.get()) {
             try {
                 NodeIdentity renewed = accept(ask(metaserver, request), pair, old.identity());
-                replace(renewed);
+                change(own -> own.authority().equals(renewed.authority()) ? renewed.trusting(own.alsoTrusted()) : own);
                 return true;
             } catch (StatusRuntimeException | CertificateException e) {
                 LOG.warn("could not renew the certificate of {} at {}: {}", old.identity(), metaserver, e.getMessage());

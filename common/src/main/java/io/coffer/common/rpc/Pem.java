@@ -23,7 +23,7 @@ import org.bouncycastle.util.io.pem.PemWriter;
  *
  * @param requests PKCS#10 in DER
  */
-record Pem(List<PrivateKey> keys, List<byte[]> requests, List<X509Certificate> certificates) {
+public record Pem(List<PrivateKey> keys, List<byte[]> requests, List<X509Certificate> certificates) {
     /** A key and a few certificates of a kilobyte or so each: far below. */
     static final int MAX_BYTES = 64 << 10;
 
@@ -31,7 +31,7 @@ record Pem(List<PrivateKey> keys, List<byte[]> requests, List<X509Certificate> c
     private static final String REQUEST = "CERTIFICATE REQUEST";
     private static final String CERTIFICATE = "CERTIFICATE";
 
-    Pem {
+    public Pem {
         keys = List.copyOf(keys);
         requests = List.copyOf(requests);
         certificates = List.copyOf(certificates);
@@ -82,7 +82,7 @@ record Pem(List<PrivateKey> keys, List<byte[]> requests, List<X509Certificate> c
     }
 
     /** One certificate from its DER form. */
-    static X509Certificate certificate(byte[] der) throws CertificateException {
+    public static X509Certificate certificate(byte[] der) throws CertificateException {
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
     }

@@ -12,14 +12,14 @@ import java.time.Duration;
  *
  * @param channel open until this is closed
  */
-record ShortChannel(ManagedChannel channel) implements AutoCloseable {
+public record ShortChannel(ManagedChannel channel) implements AutoCloseable {
     /** How long one call may take, the connection included: far above a change of leader. */
-    static final Duration DEADLINE = Duration.ofSeconds(15);
+    public static final Duration DEADLINE = Duration.ofSeconds(15);
 
     /** Bytes of an answer: certificates have a kilobyte each. */
     private static final int MAX_ANSWER_BYTES = 64 << 10;
 
-    static ShortChannel open(HostPort server, ChannelCredentials credentials) {
+    public static ShortChannel open(HostPort server, ChannelCredentials credentials) {
         return new ShortChannel(EventLoops.CONTROL
                 .carry(NettyChannelBuilder.forAddress(server.host(), server.port(), credentials))
                 .maxInboundMessageSize(MAX_ANSWER_BYTES)

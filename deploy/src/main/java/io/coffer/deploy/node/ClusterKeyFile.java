@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +57,22 @@ record ClusterKeyFile(FileSystem keys) {
 
     /** The job that repairs the file from memory. Stop it before the file is destroyed. */
     Job job(LiveClusterKey key) {
-        return Job.every(JobKind.CLUSTER_KEY, INTERVAL, () -> repair(key.get())).firstAfter(Duration.ZERO);
+        return Job.every(JobKind.CLUSTER_KEY, INTERVAL, () -> change(key, UnaryOperator.identity()))
+                .firstAfter(Duration.ZERO);
+    }
+
+    /** Stores a changed key, and then lets the process use it. */
+    void change(LiveClusterKey key, UnaryOperator<ClusterKey> change) throws IOException {
+        // A repair must not put back the key from before a change.
+        synchronized (key) {
+            ClusterKey next = change.apply(key.get());
+            if (next.equals(key.get())) {
+                repair(next);
+            } else {
+                next.save(keys);
+                key.set(next);
+            }
+        }
     }
 
     void repair(ClusterKey key) throws IOException {

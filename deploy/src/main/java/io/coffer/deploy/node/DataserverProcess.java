@@ -148,6 +148,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             Processes.serve(peers, new OwnProcess(config, context.metrics()));
             OwnDrives.serve(peers, config.node(), data.chunkStore()::workingDisks);
             NodeSettings.serve(peers, () -> ShownSettings.report("dataserver", config, config.given(), _ -> ""));
+            new RenewalDuties(node, Optional.empty(), (_, _) -> {}).start(context, peers);
             resources.add(relay.listen(context.scheduler(), peers));
             context.metrics().observe(server);
             context.metrics().observeMap(map);

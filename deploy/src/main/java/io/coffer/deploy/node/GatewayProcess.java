@@ -12,6 +12,7 @@ import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.net.EventLoops;
+import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.ClusterClock;
@@ -28,6 +29,7 @@ import io.coffer.deploy.role.EncryptionRoots;
 import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.KeyChecks;
+import io.coffer.deploy.role.RenewalWork;
 import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
@@ -143,6 +145,12 @@ public final class GatewayProcess implements RoleProcess {
                             () -> true));
             role.gateway().health().watchContact(() -> lostContact(heartbeats.silence()));
             OwnDrives.serve(role.gateway().peers(), config.node(), Map::of);
+            new RenewalDuties(node, Optional.of(key), (step, _) -> {
+                        if (step == RenewalStep.MASTER_KEYS) {
+                            new RenewalWork(role.gateway()).rotateMasterKeys();
+                        }
+                    })
+                    .start(context, role.gateway().peers());
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));

@@ -20,7 +20,7 @@ import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.net.EventLoops;
 import io.coffer.common.relay.RelayClient;
-import io.coffer.common.renewal.RenewalDesk;
+import io.coffer.common.renewal.RenewalClient;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRenewal;
 import io.coffer.common.rpc.ClusterKeyClient;
@@ -236,6 +236,14 @@ public final class JoinedNode implements AutoCloseable {
         return renewal.get();
     }
 
+    CertificateRenewal certificate() {
+        return renewal;
+    }
+
+    RenewalClient renewals() {
+        return new RenewalClient(tls, metaservers::map);
+    }
+
     ClusterTls tls() {
         return tls;
     }
@@ -340,7 +348,7 @@ public final class JoinedNode implements AutoCloseable {
                 directory,
                 new RelayClient(identity().node(), connector(), map, mapChanged),
                 () -> Optional.of(identity()),
-                RenewalDesk.NONE);
+                renewals());
     }
 
     /** The metaservers to begin with. */

@@ -59,6 +59,7 @@ import io.coffer.metaserver.join.SharedCertificate;
 import io.coffer.metaserver.rpc.CallerRights;
 import io.coffer.metaserver.rpc.CertificatesService;
 import io.coffer.metaserver.rpc.JoinService;
+import io.coffer.metaserver.rpc.RenewalsService;
 import io.grpc.BindableService;
 import io.grpc.ServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -70,6 +71,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,12 +112,14 @@ public final class MetaserverProcess implements RoleProcess {
                     reachedAt));
             node.renewBy(storedAuthority(meta, key.get(), random), random);
             requireStillMember(node, meta, node.seedAddresses());
+            RenewalsService renewals = new RenewalsService();
             meta.joinCluster(
                     new ClusterConfig(node.node(reachedAt, raft), node.seeds(), background()),
                     node.connector(),
                     server(node),
                     client -> admission(
-                            new NodeAdmission(client, key, CertificateAuthority.NODE_LIFE, meta.clock(), random)),
+                            new NodeAdmission(client, key, CertificateAuthority.NODE_LIFE, meta.clock(), random),
+                            renewals),
                     environment.removal()::tell,
                     random);
             node.follow(meta.watch());
@@ -150,11 +154,14 @@ public final class MetaserverProcess implements RoleProcess {
             role.startJobs(
                     stores,
                     new MetaserverRole.Settings(policy, config.lifecycle(), config.backup(), config.scrubPeriod()));
-            resources.add(context.scheduler()
-                    .start(new SharedCertificate(metadata, map, key, meta.clock(), random)
-                            .job(() -> meta.status().stream()
-                                    .anyMatch(group ->
-                                            group.leads() && group.group().equals(GroupId.SYSTEM)))));
+            BooleanSupplier leads = () -> meta.status().stream()
+                    .anyMatch(group -> group.leads() && group.group().equals(GroupId.SYSTEM));
+            SharedCertificate forClients = new SharedCertificate(metadata, map, key, meta.clock(), random);
+            resources.add(context.scheduler().start(forClients.job(leads)));
+            renewals.serve(new DriverWork(
+                            new DriverWork.Parts(node, reachedAt, key, gateway.gateway(), forClients, remote, map),
+                            context)
+                    .start(leads));
             // The authority is in the system group and a restored metaserver gets a new identity, so the key suffices.
             BackupSource source = role.startBackups(
                     gateway,
@@ -237,8 +244,8 @@ public final class MetaserverProcess implements RoleProcess {
     }
 
     /** How nodes get their certificates, at any metaserver. */
-    private static List<BindableService> admission(NodeAdmission admission) {
-        return List.of(new JoinService(admission, Ticker.SYSTEM), new CertificatesService(admission));
+    private static List<BindableService> admission(NodeAdmission admission, RenewalsService renewals) {
+        return List.of(new JoinService(admission, Ticker.SYSTEM), new CertificatesService(admission), renewals);
     }
 
     private static FirstMetaserver foundation(FileSystem keys, WallClock clock, SecureRandom random) {

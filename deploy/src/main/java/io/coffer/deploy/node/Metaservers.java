@@ -22,6 +22,10 @@ final class Metaservers {
         this.map = map;
     }
 
+    ClusterMap map() {
+        return map.get();
+    }
+
     List<HostPort> all() {
         return Stream.concat(configured.stream(), on(map.get())).distinct().toList();
     }

@@ -11,10 +11,13 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand.RedeemToken;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterMap;
 import io.coffer.common.metadata.cluster.ClusterQuery.ListTokens;
 import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.common.renewal.Renewal;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
 import io.coffer.common.rpc.HostCheck;
@@ -109,8 +112,10 @@ public final class NodeAdmission implements Admissions {
                 applicant.role(),
                 applicant.node(),
                 ByteBuffer.wrap(Invitation.sha256(key.getEncoded())));
-        return metadata.submit(GroupId.SYSTEM, RequestId.create(metadata.birthMillis(clock.millis()), random), redeem)
-                .exceptionallyCompose(failure -> explain(failure, applicant))
+        return outsideRenewal(redeem)
+                .thenCompose(command -> metadata.submit(
+                                GroupId.SYSTEM, RequestId.create(metadata.birthMillis(clock.millis()), random), command)
+                        .exceptionallyCompose(failure -> explain(failure, applicant)))
                 .thenCompose(redeemed -> map())
                 .thenCompose(map -> {
                     checkPlace(map, applicant);
@@ -120,6 +125,29 @@ public final class NodeAdmission implements Admissions {
                     PeerIdentity identity = new PeerIdentity(issuer.cluster(), applicant.role(), applicant.node());
                     LOG.info("{} joins with token {}", identity, applicant.tokenId());
                     return new Admitted(issue(issuer, key, identity, applicant.hosts()), keyFor(applicant.role()));
+                })
+                .thenCompose(this::outsideRenewal);
+    }
+
+    /** Passes a value on unless a renewal is running, during which an intruder may still have or make a token. */
+    private <T> CompletableFuture<T> outsideRenewal(T value) {
+        return metadata.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(ValueNames.RENEWAL))
+                .handle((document, failure) -> {
+                    if (failure == null
+                            && Renewal.decodeIfIntact(document.value())
+                                    .filter(Renewal::withholdsSecrets)
+                                    .isPresent()) {
+                        throw refused(
+                                Refusal.INVALID_TOKEN,
+                                "the cluster is renewing its secrets, and admits no node: create a new token when 'coffer admin secrets status' shows that it has finished");
+                    }
+                    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                    if (failure != null
+                            && !(cause instanceof RefusedException refusal
+                                    && refusal.refusal() == Refusal.NO_SUCH_DOCUMENT)) {
+                        throw new CompletionException(cause);
+                    }
+                    return value;
                 });
     }
 

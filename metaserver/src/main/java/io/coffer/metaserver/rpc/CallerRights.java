@@ -20,6 +20,7 @@ import io.coffer.proto.rpc.MetadataMessages.PingRequest;
 import io.coffer.proto.rpc.MetadataMessages.WatchChangesRequest;
 import io.coffer.proto.rpc.MetadataMessages.WatchMapRequest;
 import io.coffer.proto.rpc.RelayGrpc;
+import io.coffer.proto.rpc.RenewalsGrpc;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -93,12 +94,13 @@ public final class CallerRights implements ServerInterceptor {
         return next.startCall(call, headers);
     }
 
-    /** A dataserver answers the questions of the relay, but asks none. */
+    /** A dataserver answers the questions of the relay, but asks none. It follows a renewal, but begins none. */
     private static Set<Node.Role> callersOf(String service, String method) {
-        if (!service.equals(RelayGrpc.SERVICE_NAME)) {
+        if (!service.equals(RelayGrpc.SERVICE_NAME) && !service.equals(RenewalsGrpc.SERVICE_NAME)) {
             return Set.of(Node.Role.METASERVER);
         }
         return method.equals(RelayGrpc.getAskMethod().getFullMethodName())
+                        || method.equals(RenewalsGrpc.getPrepareMethod().getFullMethodName())
                 ? Set.of(Node.Role.METASERVER, Node.Role.GATEWAY)
                 : Set.of(Node.Role.values());
     }
@@ -260,6 +262,7 @@ public final class CallerRights implements ServerInterceptor {
             case GET_CLUSTER_MAP, GET_CLUSTER_ID, GET_MEMBER_MARKS -> true;
             case GET_DOCUMENT ->
                 maySee(caller, query.getGetDocument().getName())
+                        || query.getGetDocument().getName().equals(ValueNames.RENEWAL)
                         || query.getGetDocument().getName().equals(ValueNames.DRIVE_HISTORY + caller.node());
             default -> caller.role() != Node.Role.DATASERVER;
         };
