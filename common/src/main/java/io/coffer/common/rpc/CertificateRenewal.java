@@ -112,6 +112,11 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
         return current.identity();
     }
 
+    /** The TLS of this identity, with the connections on which it is renewed. */
+    public ClusterTls tls() {
+        return tls;
+    }
+
     /** When the next renewal is due. */
     public Instant due() {
         return current.due();

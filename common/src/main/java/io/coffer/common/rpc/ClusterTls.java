@@ -7,12 +7,12 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettySslContextChannelCredentials;
-import io.grpc.netty.NettySslContextServerCredentials;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,16 +24,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Mutual TLS 1.3 between the processes, with the cluster's certificates. It uses BoringSSL where the native library
- * loads. The contexts made here fetch the identity at every handshake, so a renewed certificate needs no restart.
+ * loads. Every handshake fetches the identity, so a renewed certificate needs no restart. No session is resumed.
  * Thread-safe.
  */
 public final class ClusterTls {
     private static final String PROTOCOL = "TLSv1.3";
 
+    /** BoringSSL costs a third as much per byte as the JDK. Its library is loaded here, so that no event loop waits for that. */
+    private static final SslProvider PROVIDER = OpenSsl.isAvailable() ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK;
+
+    /** How long the transfers on a replaced connection may delay a renewal. */
+    private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(45);
+
     private final Supplier<NodeIdentity> identity;
     private final Predicate<NodeId> removed;
     private final WallClock clock;
     private final X509ExtendedKeyManager keys;
+    private final NodeConnections connections;
 
     /** For a process that knows of no removed nodes and uses its host's clock. */
     public ClusterTls(Supplier<NodeIdentity> identity) {
@@ -45,15 +52,26 @@ public final class ClusterTls {
      * @param clock the clock for the validity of certificates: the cluster's, where that is known
      */
     public ClusterTls(Supplier<NodeIdentity> identity, Predicate<NodeId> removed, WallClock clock) {
+        this(identity, removed, clock, new NodeConnections(identity));
+    }
+
+    private ClusterTls(
+            Supplier<NodeIdentity> identity, Predicate<NodeId> removed, WallClock clock, NodeConnections connections) {
+        this.connections = connections;
         this.identity = identity;
         this.removed = removed;
         this.clock = clock;
         this.keys = new IdentityKeys(identity);
     }
 
+    /** The same with another test for removed nodes. Both have the same connections. */
+    public ClusterTls refusing(Predicate<NodeId> removedNodes) {
+        return new ClusterTls(identity, removedNodes, clock, connections);
+    }
+
     /** For a gRPC server that only nodes of the cluster reach. */
     public ServerCredentials server() {
-        return server(ClientAuth.REQUIRE, trustManager(anyRole()));
+        return server(ClientAuth.REQUIRE, trust(anyRole()));
     }
 
     /**
@@ -65,75 +83,71 @@ public final class ClusterTls {
         return server(ClientAuth.OPTIONAL, new ClusterTrust(identity, anyRole(), node -> false, clock));
     }
 
-    private ServerCredentials server(ClientAuth callers, X509ExtendedTrustManager trust) {
-        try {
-            return NettySslContextServerCredentials.create(GrpcSslContexts.configure(SslContextBuilder.forServer(keys))
-                    .trustManager(trust)
-                    .clientAuth(callers)
-                    .protocols(PROTOCOL)
-                    .build());
-        } catch (SSLException e) {
-            throw new IllegalStateException("no TLS", e);
-        }
+    private ServerCredentials server(ClientAuth callers, ClusterTrust peers) {
+        return new GrpcTls(
+                        () -> connections.add(peers),
+                        trust -> build(
+                                GrpcSslContexts.configure(SslContextBuilder.forServer(keys))
+                                        .clientAuth(callers),
+                                trust))
+                .forServer();
     }
 
     /** For gRPC channels to servers of a role. */
     public ChannelCredentials channel(Node.Role server) {
-        return channel(keys, trustManager(Set.of(server)));
+        ClusterTrust peers = trust(Set.of(server));
+        return new GrpcTls(() -> connections.add(peers), trust -> grpcClient(keys, trust)).forChannel();
     }
 
+    /** For a caller that is no node yet. */
     static ChannelCredentials channel(@Nullable X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
+        return NettySslContextChannelCredentials.create(grpcClient(keys, trust));
+    }
+
+    private static SslContext grpcClient(@Nullable X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
+        SslContextBuilder builder = GrpcSslContexts.forClient();
+        return build(keys == null ? builder : builder.keyManager(keys), trust);
+    }
+
+    /** For the chunk transport's server. */
+    public ChunkTls chunkServer() {
+        return chunkServer(PROVIDER);
+    }
+
+    ChunkTls chunkServer(SslProvider provider) {
+        ClusterTrust peers = trust(anyRole());
+        return new ChunkTls(
+                () -> connections.add(peers),
+                trust -> build(
+                        SslContextBuilder.forServer(keys)
+                                .clientAuth(ClientAuth.REQUIRE)
+                                .sslProvider(provider),
+                        trust));
+    }
+
+    /** For the chunk transport's clients. */
+    public ChunkTls chunkClient() {
+        return chunkClient(PROVIDER);
+    }
+
+    ChunkTls chunkClient(SslProvider provider) {
+        ClusterTrust peers = trust(Set.of(Node.Role.DATASERVER));
+        return new ChunkTls(
+                () -> connections.add(peers),
+                trust -> build(
+                        SslContextBuilder.forClient()
+                                .keyManager(keys)
+                                .endpointIdentificationAlgorithm("HTTPS")
+                                .sslProvider(provider),
+                        trust));
+    }
+
+    private static SslContext build(SslContextBuilder builder, X509ExtendedTrustManager trust) {
         try {
-            var builder = GrpcSslContexts.forClient().trustManager(trust).protocols(PROTOCOL);
-            return NettySslContextChannelCredentials.create(
-                    (keys == null ? builder : builder.keyManager(keys)).build());
+            return builder.trustManager(trust).protocols(PROTOCOL).build();
         } catch (SSLException e) {
             throw new IllegalStateException("no TLS", e);
         }
-    }
-
-    /** For the chunk channel's server. */
-    public SslContext chunkServer() {
-        return chunkServer(provider());
-    }
-
-    SslContext chunkServer(SslProvider provider) {
-        try {
-            return SslContextBuilder.forServer(keys)
-                    .trustManager(trustManager(anyRole()))
-                    .clientAuth(ClientAuth.REQUIRE)
-                    .protocols(PROTOCOL)
-                    .sslProvider(provider)
-                    .build();
-        } catch (SSLException e) {
-            throw new IllegalStateException("no TLS", e);
-        }
-    }
-
-    /**
-     * For the chunk channel's clients. Their handlers must be created with the server's host name, which is verified.
-     */
-    public SslContext chunkClient() {
-        return chunkClient(provider());
-    }
-
-    SslContext chunkClient(SslProvider provider) {
-        try {
-            return SslContextBuilder.forClient()
-                    .keyManager(keys)
-                    .trustManager(trustManager(Set.of(Node.Role.DATASERVER)))
-                    .endpointIdentificationAlgorithm("HTTPS")
-                    .protocols(PROTOCOL)
-                    .sslProvider(provider)
-                    .build();
-        } catch (SSLException e) {
-            throw new IllegalStateException("no TLS", e);
-        }
-    }
-
-    /** Prefers BoringSSL, which costs a third as much per byte as the JDK. */
-    private static SslProvider provider() {
-        return OpenSsl.isAvailable() ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK;
     }
 
     /** This node's key and certificate, for libraries that set up TLS themselves. */
@@ -141,16 +155,37 @@ public final class ClusterTls {
         return keys;
     }
 
-    /** Trusts the cluster's nodes in these roles, for libraries that set up TLS themselves. */
+    /** Trusts the cluster's nodes in these roles. A lasting connection takes its trust manager from {@link #newConnections} instead. */
     public X509ExtendedTrustManager trustManager(Set<Node.Role> peers) {
+        return trust(peers);
+    }
+
+    private ClusterTrust trust(Set<Node.Role> peers) {
         return new ClusterTrust(identity, peers, removed, clock);
     }
 
-    /** Moves this node's outgoing connections to its present certificate, without failing a call. It blocks until none with a former one is left. */
-    public void replaceConnections() throws InterruptedException {}
+    /** Registers connections with nodes in these roles, for libraries that set up TLS themselves. */
+    public Supplier<NodeConnection> newConnections(Set<Node.Role> roles) {
+        ClusterTrust peers = trust(roles);
+        return () -> connections.add(peers);
+    }
 
-    /** Closes every connection whose peer has no certificate of an authority that this node still trusts, and returns when they are closed. */
-    public void closeUntrusted() throws InterruptedException {}
+    /**
+     * Ends this node's outgoing connections on which either side has shown a certificate of another authority than this node's present one. Call it when
+     * all nodes present their new certificates. It blocks until the transfers of chunks on them have ended, for at most 45 s, and leaves slower ones
+     * running.
+     */
+    public void replaceConnections() throws InterruptedException {
+        connections.replace(TRANSFER_PATIENCE);
+    }
+
+    /**
+     * Closes every connection whose peer has shown a certificate of an authority that this node no longer trusts, and returns when they are closed. No
+     * handshake that is under way can add another.
+     */
+    public void closeUntrusted() throws InterruptedException {
+        connections.closeUntrusted();
+    }
 
     private static Set<Node.Role> anyRole() {
         return EnumSet.allOf(Node.Role.class);

@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -31,16 +32,35 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     private final Predicate<NodeId> removed;
 
     private final WallClock clock;
-    private final AtomicLong saidMillis = new AtomicLong(Long.MIN_VALUE / 2);
+    private final AtomicLong saidMillis;
+    private final Consumer<X509Certificate> shown;
 
     ClusterTrust(Supplier<NodeIdentity> identity, Set<Node.Role> roles, Predicate<NodeId> removed, WallClock clock) {
+        this(identity, roles, removed, clock, new AtomicLong(Long.MIN_VALUE / 2), _ -> {});
+    }
+
+    private ClusterTrust(
+            Supplier<NodeIdentity> identity,
+            Set<Node.Role> roles,
+            Predicate<NodeId> removed,
+            WallClock clock,
+            AtomicLong saidMillis,
+            Consumer<X509Certificate> shown) {
+        this.saidMillis = saidMillis;
+        this.shown = shown;
         this.identity = identity;
         this.roles = Set.copyOf(roles);
         this.removed = removed;
         this.clock = clock;
     }
 
+    /** The same trust, which hands over a peer's certificate before it reads the trusted authorities. */
+    ClusterTrust reportingTo(Consumer<X509Certificate> listener) {
+        return new ClusterTrust(identity, roles, removed, clock, saidMillis, listener);
+    }
+
     private X509ExtendedTrustManager chains(X509Certificate[] chain) throws CertificateException {
+        shown.accept(chain[0]);
         try {
             return AnchoredTrust.of(identity.get().trusted(), Validity.check(chain[0], clock));
         } catch (CertificateException e) {

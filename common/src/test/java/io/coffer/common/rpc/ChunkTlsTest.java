@@ -55,8 +55,12 @@ final class ChunkTlsTest {
         return new ClusterTls(() -> identity);
     }
 
+    private ChunkTls clientOf(SslContext context) {
+        return new ChunkTls(tls(server).newConnections(Set.of()), _ -> context);
+    }
+
     /** Connects, sends a byte and waits for it to come back. */
-    private PeerIdentity exchange(SslContext serverContext, SslContext clientContext) throws Exception {
+    private PeerIdentity exchange(ChunkTls serverContext, ChunkTls clientContext) throws Exception {
         Channel listening = new ServerBootstrap()
                 .group(threads)
                 .channel(NioServerSocketChannel.class)
@@ -64,7 +68,7 @@ final class ChunkTlsTest {
                     @Override
                     protected void initChannel(Channel channel) {
                         channel.pipeline()
-                                .addLast(serverContext.newHandler(channel.alloc()))
+                                .addLast(serverContext.newHandler(channel))
                                 .addLast(new Echo());
                     }
                 })
@@ -80,7 +84,7 @@ final class ChunkTlsTest {
                     @Override
                     protected void initChannel(Channel channel) {
                         channel.pipeline()
-                                .addLast(clientContext.newHandler(channel.alloc(), "127.0.0.1", port))
+                                .addLast(clientContext.newHandler(channel, "127.0.0.1", port))
                                 .addLast(new Waiting(answered));
                     }
                 })
@@ -137,7 +141,7 @@ final class ChunkTlsTest {
         }
     }
 
-    private void refuses(SslContext serverContext, SslContext clientContext) {
+    private void refuses(ChunkTls serverContext, ChunkTls clientContext) {
         assertThatThrownBy(() -> exchange(serverContext, clientContext)).isInstanceOf(ExecutionException.class);
         assertThat(reached).as("the server read what was sent").isFalse();
     }
@@ -169,7 +173,7 @@ final class ChunkTlsTest {
                 .sslProvider(provider)
                 .build();
 
-        refuses(tls(server).chunkServer(provider), bare);
+        refuses(tls(server).chunkServer(provider), clientOf(bare));
     }
 
     @ParameterizedTest
@@ -185,7 +189,7 @@ final class ChunkTlsTest {
                 .sslProvider(provider)
                 .build();
 
-        refuses(tls(server).chunkServer(provider), strange);
+        refuses(tls(server).chunkServer(provider), clientOf(strange));
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.net.EventLoops;
+import io.coffer.common.rpc.ChunkTls;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -19,7 +20,6 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class ChunkServer implements AutoCloseable, Measured {
     private final Channel listening;
     private volatile Set<NodeId> dismissed = Set.of();
 
-    private ChunkServer(ChunkService service, InetSocketAddress address, @Nullable SslContext tls) throws IOException {
+    private ChunkServer(ChunkService service, InetSocketAddress address, @Nullable ChunkTls tls) throws IOException {
         this.service = service;
         MetricSet metrics = service.metrics();
         metrics.gauge("coffer.chunks.connections", "Connections of callers", connections::size);
@@ -103,16 +103,16 @@ public final class ChunkServer implements AutoCloseable, Measured {
             ClusterId cluster,
             NodeId node,
             InetSocketAddress address,
-            @Nullable SslContext tls,
+            @Nullable ChunkTls tls,
             ChunkServerOptions options)
             throws IOException {
         return new ChunkServer(ChunkService.of(store, cluster, node, options, Threads.PLATFORM), address, tls);
     }
 
     private final class Setup extends ChannelInitializer<Channel> {
-        private final @Nullable SslContext tls;
+        private final @Nullable ChunkTls tls;
 
-        Setup(@Nullable SslContext tls) {
+        Setup(@Nullable ChunkTls tls) {
             this.tls = tls;
         }
 
@@ -127,7 +127,7 @@ public final class ChunkServer implements AutoCloseable, Measured {
             connections.add(connection);
             channels.add(channel);
             if (tls != null) {
-                SslHandler handler = tls.newHandler(channel.alloc());
+                SslHandler handler = tls.newHandler(channel);
                 handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
                 channel.pipeline().addLast(handler);
             }

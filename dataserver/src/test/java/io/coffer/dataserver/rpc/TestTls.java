@@ -3,11 +3,12 @@ package io.coffer.dataserver.rpc;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.ChunkTls;
 import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.PeerIdentity;
+import io.coffer.common.rpc.RenewedNode;
 import io.coffer.dataserver.chunk.OpenStore;
-import io.netty.handler.ssl.SslContext;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
@@ -15,7 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Certificates of nodes on the loopback. Contexts hold native memory, and live as long as the process does. */
+/** Certificates of nodes on the loopback.  */
 final class TestTls {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final CertificateAuthority AUTHORITY =
@@ -29,14 +30,21 @@ final class TestTls {
 
     final NodeIdentity dataserver;
     final NodeIdentity caller;
-    private final SslContext server;
-    private final SslContext client;
+    private final ChunkTls server;
+    private final ChunkTls client;
 
     private TestTls(NodeId node) {
         dataserver = identity(Node.Role.DATASERVER, node);
         caller = identity(Node.Role.GATEWAY, Wire.CALLER);
         server = new ClusterTls(() -> dataserver).chunkServer();
         client = new ClusterTls(() -> caller).chunkClient();
+    }
+
+    TestTls(RenewedNode dataserver, RenewedNode caller) {
+        this.dataserver = dataserver.get();
+        this.caller = caller.get();
+        server = dataserver.tls().chunkServer();
+        client = caller.tls().chunkClient();
     }
 
     private static NodeIdentity identity(Node.Role role, NodeId node) {
@@ -56,11 +64,11 @@ final class TestTls {
         }
     }
 
-    SslContext server() {
+    ChunkTls server() {
         return server;
     }
 
-    SslContext client() {
+    ChunkTls client() {
         return client;
     }
 }

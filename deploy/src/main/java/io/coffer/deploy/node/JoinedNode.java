@@ -90,7 +90,7 @@ public final class JoinedNode implements AutoCloseable {
         this.lock = lock;
         this.renewal = renewal;
         this.clock = clock;
-        this.tls = new ClusterTls(renewal, node -> metaservers.isRemoved(node) || stored.wasRemoved(node), clock);
+        this.tls = renewal.tls().refusing(node -> metaservers.isRemoved(node) || stored.wasRemoved(node));
     }
 
     /** Says who a process is that isn't a node yet. */

@@ -10,7 +10,6 @@ import io.coffer.common.rpc.ClusterTls;
 import io.coffer.metaserver.consensus.ratis.CheckpointReceiver;
 import io.coffer.metaserver.consensus.ratis.PeerRpcType;
 import io.coffer.metaserver.consensus.ratis.RaftLinks;
-import io.coffer.metaserver.consensus.ratis.RaftTls;
 import io.coffer.metaserver.consensus.ratis.RatisFiles;
 import java.io.Closeable;
 import java.io.File;
@@ -107,11 +106,11 @@ public final class RaftNode implements Closeable {
         // them. So it
         // is shown the directory only when groups are added, peers included.
         RaftServerConfigKeys.setStorageDir(properties, List.of());
-        this.links = alone ? null : new RaftLinks(tls.map(RaftTls::config).orElse(null));
+        this.links = alone ? null : new RaftLinks(tls.orElse(null));
         this.server = RaftServer.newBuilder()
                 .setServerId(Peer.idOf(self))
                 .setProperties(properties)
-                .setParameters(links == null ? new Parameters() : PeerRpcType.parameters(tls, links, receiver))
+                .setParameters(links == null ? new Parameters() : PeerRpcType.parameters(links, receiver))
                 .setStateMachineRegistry(machines::get)
                 .build();
         String real = this.directory

@@ -3,10 +3,10 @@ package io.coffer.common.chunk.remote;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.net.EventLoops;
+import io.coffer.common.rpc.ChunkTls;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ChunkClient implements AutoCloseable {
     private final ClusterId cluster;
     private final NodeId self;
-    private final @Nullable SslContext tls;
+    private final @Nullable ChunkTls tls;
     private final ChunkClientOptions options;
 
     /** The channels to all dataservers. One that connects during the shutdown is closed too. */
@@ -24,7 +24,7 @@ final class ChunkClient implements AutoCloseable {
     private final Semaphore lanes = new Semaphore(ChunkClientLimits.MAX_LANES);
 
     /** @param tls null for none */
-    ChunkClient(ClusterId cluster, NodeId self, @Nullable SslContext tls, ChunkClientOptions options) {
+    ChunkClient(ClusterId cluster, NodeId self, @Nullable ChunkTls tls, ChunkClientOptions options) {
         this.cluster = cluster;
         this.self = self;
         this.tls = tls;
@@ -40,7 +40,7 @@ final class ChunkClient implements AutoCloseable {
     }
 
     @Nullable
-    SslContext tls() {
+    ChunkTls tls() {
         return tls;
     }
 

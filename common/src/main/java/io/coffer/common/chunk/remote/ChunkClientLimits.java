@@ -33,6 +33,9 @@ final class ChunkClientLimits {
     /** A peer that is silent for this long, which is four missed pings, is considered dead. */
     static final Duration SILENCE = Duration.ofSeconds(2);
 
+    /** A replaced connection stays open for at least so many ticks, because a caller may have chosen it just before. */
+    static final int RETIRED_TICKS = 4;
+
     /** The time from the first packet to the peer's welcome. It allows for a peer that is starting and busy. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 

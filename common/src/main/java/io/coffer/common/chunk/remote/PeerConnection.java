@@ -51,6 +51,8 @@ final class PeerConnection implements FrameReceiver {
     private @Nullable ClientStream receiving;
 
     private SilenceDetector hearing = new SilenceDetector(System.nanoTime());
+    private int ticksSinceRetired;
+
     private final Reminder reminder;
 
     /** Whether no frame is expected, so that silence means nothing. Changed on the event loop. */
@@ -62,6 +64,7 @@ final class PeerConnection implements FrameReceiver {
 
     private volatile @Nullable String closed;
     private volatile boolean silent;
+    private volatile boolean retired;
 
     /** @param welcomed is completed when requests can be sent */
     PeerConnection(Channel channel, PeerDialer dialer, CompletableFuture<PeerConnection> welcomed) {
@@ -127,7 +130,13 @@ final class PeerConnection implements FrameReceiver {
     }
 
     boolean isOpen() {
-        return closed == null && lastId.get() < MAX_STREAM_ID;
+        return closed == null && !retired && lastId.get() < MAX_STREAM_ID;
+    }
+
+    /** Has new requests use another connection, and closes this one with its lanes when its requests have ended. */
+    void retire() {
+        retired = true;
+        channel.eventLoop().execute(this::wake);
     }
 
     /** Whether it ended because nothing was heard. */
@@ -173,7 +182,7 @@ final class PeerConnection implements FrameReceiver {
 
     /** Call it after a frame has shown that the peer is alive. */
     private void restIfUnused(long nowNanos) {
-        if (resting || nowNanos - usedNanos < ChunkClientLimits.IN_USE.toNanos() || !streams.isEmpty()) {
+        if (resting || retired || nowNanos - usedNanos < ChunkClientLimits.IN_USE.toNanos() || !streams.isEmpty()) {
             return;
         }
         resting = true;
@@ -250,6 +259,13 @@ final class PeerConnection implements FrameReceiver {
             silent = true;
             closed("nothing was heard for " + ChunkClientLimits.SILENCE.toMillis() + " ms");
             channel.close();
+            return;
+        }
+        if (retired
+                && welcomed.isDone()
+                && ++ticksSinceRetired > ChunkClientLimits.RETIRED_TICKS
+                && streams.isEmpty()) {
+            close("it was replaced");
             return;
         }
         reminder.within(ChunkClientLimits.TICK);

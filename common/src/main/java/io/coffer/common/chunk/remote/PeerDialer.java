@@ -5,6 +5,8 @@ import io.coffer.common.chunk.wire.FrameDecoder;
 import io.coffer.common.chunk.wire.FrameEncoder;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.net.EventLoops;
+import io.coffer.common.rpc.ChunkTls;
+import io.coffer.common.rpc.NodeConnection;
 import io.coffer.common.rpc.PeerIdentity;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -13,11 +15,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -81,11 +83,15 @@ record PeerDialer(ChunkClient client, DataserverAddress peer) {
                         connection::requireWelcome,
                         ChunkClientLimits.CONNECT_TIMEOUT.toMillis(),
                         TimeUnit.MILLISECONDS);
-        SslContext tls = client.tls();
+        ChunkTls tls = client.tls();
         if (tls == null) {
             connection.begin(laneOf);
         } else {
-            SslHandler handler = tls.newHandler(channel.alloc(), peer.host(), peer.port());
+            SslHandler handler = tls.newHandler(channel, peer.host(), peer.port());
+            if (laneOf == 0) {
+                // A lane ends with its shared connection.
+                Objects.requireNonNull(NodeConnection.of(channel)).retireBy(connection::retire);
+            }
             handler.handshakeFuture().addListener(done -> {
                 if (!done.isSuccess()) {
                     connection.close("no TLS: " + done.cause().getMessage());

@@ -12,7 +12,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
-import io.netty.handler.ssl.SslContext;
+import io.coffer.common.rpc.ChunkTls;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,7 +51,7 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable, Meas
             ClusterId cluster,
             NodeId node,
             @Nullable ChunkStore local,
-            @Nullable SslContext tls) {}
+            @Nullable ChunkTls tls) {}
 
     /** @param maps the map as it is known now; asked often, so it must be quick */
     public RemoteChunkStores(Supplier<ClusterMap> maps, Caller caller, ChunkClientOptions options) {

@@ -1,6 +1,7 @@
 package io.coffer.common.chunk.wire;
 
 import io.coffer.common.io.Descriptors;
+import io.coffer.common.rpc.NodeConnection;
 import io.netty.channel.Channel;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoEventLoop;
@@ -80,6 +81,10 @@ public final class SocketLane implements Lane, EpollIoHandle {
         SocketLane lane =
                 new SocketLane(new Socket(Descriptors.duplicate(epoll.fd().intValue())));
         lane.watch(((IoEventLoop) channel.eventLoop()).register(lane).getNow());
+        NodeConnection connection = NodeConnection.of(channel);
+        if (connection != null) {
+            connection.carriedBy(lane::close, lane.closed());
+        }
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         return tls == null || plain ? lane : new TlsLane(lane, tls.engine());
     }

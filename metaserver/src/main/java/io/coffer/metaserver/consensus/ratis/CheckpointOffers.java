@@ -14,8 +14,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
@@ -35,6 +33,7 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.protobuf.ProtoUtils;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.util.function.CheckedConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,9 +60,9 @@ public final class CheckpointOffers {
 
     private static final int MARKED_BYTES = 64 << 10;
 
-    private final @Nullable GrpcTlsConfig tls;
+    private final @Nullable SslContext tls;
 
-    CheckpointOffers(@Nullable GrpcTlsConfig tls) {
+    CheckpointOffers(@Nullable SslContext tls) {
         this.tls = tls;
     }
 
@@ -130,7 +129,7 @@ public final class CheckpointOffers {
                 .disableRetry();
         return tls == null
                 ? builder.usePlaintext().build()
-                : builder.sslContext(GrpcUtil.buildSslContextForClient(tls)).build();
+                : builder.sslContext(tls).build();
     }
 
     private static SnapshotChunkProto describe(String transfer, SnapshotInfo checkpoint) throws IOException {

@@ -1,11 +1,10 @@
 package io.coffer.metaserver.consensus.ratis;
 
-import io.coffer.common.rpc.ClusterTls;
-import java.util.Optional;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -19,13 +18,13 @@ import org.apache.ratis.server.leader.LogAppender;
  */
 public final class PeerRpcType implements RpcType {
     /** The parameters of a server with this transport. */
-    public static Parameters parameters(Optional<ClusterTls> tls, RaftLinks links, CheckpointReceiver receiver) {
+    public static Parameters parameters(RaftLinks links, CheckpointReceiver receiver) {
         Parameters parameters = new Parameters();
         links.addTo(parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, types) -> links.share(builder).intercept(receiver).addService(receiver.offers()));
-        tls.ifPresent(own -> GrpcConfigKeys.TLS.setConf(parameters, RaftTls.config(own)));
+
         return parameters;
     }
 
@@ -43,18 +42,27 @@ public final class PeerRpcType implements RpcType {
     private static final class Factory extends GrpcFactory {
         private final CheckpointOffers offers;
         private final RaftLinks links;
+        private final GrpcServices.Customizer customizer;
 
         Factory(Parameters parameters) {
             super(parameters);
-            this.offers = new CheckpointOffers(GrpcConfigKeys.TLS.conf(parameters));
+            this.customizer = GrpcConfigKeys.Server.servicesCustomizer(parameters);
             this.links = parameters.getNonNull(RaftLinks.PARAMETER, RaftLinks.class);
+            this.offers = new CheckpointOffers(links.calling());
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
             RaftServer guarded = LeaseGuard.of(DurableAppends.of(server));
             links.deliverTo(guarded::appendEntriesAsync);
-            return super.newRaftServerRpc(guarded);
+            return GrpcServicesImpl.newBuilder()
+                    .setServer(guarded)
+                    .setCustomizer(customizer)
+                    .setAdminSslContext(links.accepting())
+                    .setClientSslContext(links.accepting())
+                    .setServerSslContextForServer(links.accepting())
+                    .setServerSslContextForClient(links.calling())
+                    .build();
         }
 
         @Override

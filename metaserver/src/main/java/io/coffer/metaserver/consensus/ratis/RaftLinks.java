@@ -1,6 +1,7 @@
 package io.coffer.metaserver.consensus.ratis;
 
 import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.rpc.ClusterTls;
 import java.io.Closeable;
 import java.util.Map;
 import java.util.Objects;
@@ -10,8 +11,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoop;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
@@ -45,9 +44,21 @@ public final class RaftLinks implements Closeable {
     /** The two links to one peer, and their event loop. */
     record Pair(RaftLink entries, RaftLink heartbeats, EventLoop loop) {}
 
-    public RaftLinks(@Nullable GrpcTlsConfig tls) {
-        this.accepting = tls == null ? null : GrpcUtil.buildSslContextForServer(tls);
-        this.calling = tls == null ? null : GrpcUtil.buildSslContextForClient(tls);
+    public RaftLinks(@Nullable ClusterTls tls) {
+        this.accepting = tls == null ? null : RaftTls.accepting(tls);
+        this.calling = tls == null ? null : RaftTls.calling(tls);
+    }
+
+    /** The TLS of incoming connections; null for none. */
+    @Nullable
+    SslContext accepting() {
+        return accepting;
+    }
+
+    /** The TLS of outgoing connections; null for none. */
+    @Nullable
+    SslContext calling() {
+        return calling;
     }
 
     /** Hands this to {@link PeerRpcType}. */

@@ -56,7 +56,7 @@ final class RaftLinkTest {
         return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
-    private void serve(@Nullable GrpcTlsConfig tls) throws IOException {
+    private void serve(@Nullable ClusterTls tls) throws IOException {
         links = new RaftLinks(tls);
         links.deliverTo(request -> {
             begun.add(request.getLeaderTerm());
@@ -99,7 +99,7 @@ final class RaftLinkTest {
     void onlyMetaserversOfTheClusterThatAreNotRemovedAreAccepted() throws IOException {
         NodeIdentity own = cluster.node(Node.Role.METASERVER);
         NodeIdentity removed = cluster.node(Node.Role.METASERVER);
-        serve(RaftTls.config(new ClusterTls(() -> own, removed.node()::equals, WallClock.SYSTEM)));
+        serve(new ClusterTls(() -> own, removed.node()::equals, WallClock.SYSTEM));
 
         assertThat(append(connect(tls(cluster.node(Node.Role.METASERVER))), "a", 7)
                         .join())

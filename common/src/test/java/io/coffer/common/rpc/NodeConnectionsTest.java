@@ -1,0 +1,160 @@
+package io.coffer.common.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.NodeId;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.ServerCredentials;
+import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The connections of gRPC while the authority is replaced, on the loopback. */
+final class NodeConnectionsTest {
+    private static final HealthCheckRequest REQUEST = HealthCheckRequest.getDefaultInstance();
+    private static final HealthCheckResponse RESPONSE = HealthCheckResponse.getDefaultInstance();
+
+    private final TestAuthority former = new TestAuthority();
+    private final TestAuthority renewed = new TestAuthority(former.authority().cluster());
+    private final RenewedNode server = node(Node.Role.METASERVER);
+    private final RenewedNode caller = node(Node.Role.GATEWAY);
+    private final List<StreamObserver<HealthCheckResponse>> watchers = new CopyOnWriteArrayList<>();
+    private final List<Runnable> closing = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        closing.forEach(Runnable::run);
+    }
+
+    private RenewedNode node(Node.Role role) {
+        return new RenewedNode(former, renewed, role, new NodeId(UUID.randomUUID()));
+    }
+
+    private int serve(ServerCredentials credentials) throws IOException {
+        Server started = Grpc.newServerBuilderForPort(0, credentials)
+                .addService(new HealthGrpc.HealthImplBase() {
+                    @Override
+                    public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> out) {
+                        watchers.add(out);
+                        out.onNext(RESPONSE);
+                    }
+                })
+                .build()
+                .start();
+        closing.add(started::shutdownNow);
+        return started.getPort();
+    }
+
+    private ManagedChannel channel(RenewedNode from, int port) {
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress(
+                        "127.0.0.1", port, from.tls().channel(Node.Role.METASERVER))
+                .build();
+        closing.add(channel::shutdownNow);
+        return channel;
+    }
+
+    /** Returns a stream that has begun and never ends. */
+    private static Iterator<HealthCheckResponse> watch(ManagedChannel channel) {
+        Iterator<HealthCheckResponse> stream = HealthGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(1, TimeUnit.MINUTES)
+                .watch(REQUEST);
+        stream.next();
+        return stream;
+    }
+
+    private void assertThatTheLastStreamRuns(Iterator<HealthCheckResponse> stream) {
+        watchers.getLast().onNext(RESPONSE);
+        assertThat(stream.next()).isEqualTo(RESPONSE);
+    }
+
+    @Test
+    void aCallerOfTheFormerAuthorityIsCutOffAndCannotResume() throws Exception {
+        server.present();
+        int port = serve(server.tls().joinableServer());
+        StubbornCaller intruder = new StubbornCaller(node(Node.Role.GATEWAY).tls());
+        SSLSocket held = intruder.connect(port);
+        Iterator<HealthCheckResponse> intruders = watch(channel(node(Node.Role.GATEWAY), port));
+        caller.present();
+        Iterator<HealthCheckResponse> trusted = watch(channel(caller, port));
+
+        server.distrust();
+
+        assertThat(StubbornCaller.ends(held)).isTrue();
+        assertThatThrownBy(intruders::next).hasMessageStartingWith("UNAVAILABLE");
+        assertThatThrownBy(() -> intruder.connect(port)).isInstanceOf(IOException.class);
+        assertThatTheLastStreamRuns(trusted);
+    }
+
+    @Test
+    void aServerOfTheFormerAuthorityIsCutOffAndCannotResume() throws Exception {
+        caller.present();
+        ManagedChannel channel = channel(caller, serve(server.tls().server()));
+        Iterator<HealthCheckResponse> stream = watch(channel);
+
+        caller.distrust();
+
+        assertThatThrownBy(stream::next).hasMessageStartingWith("UNAVAILABLE");
+        assertThatThrownBy(() -> watch(channel)).isInstanceOf(StatusRuntimeException.class);
+        assertThat(watchers).hasSize(1);
+    }
+
+    @Test
+    void aHandshakeThatHasJustPassedTheCheckIsCutOff() throws Exception {
+        FutureTask<Boolean> distrust = new FutureTask<>(() -> {
+            server.distrust();
+            return true;
+        });
+        // The test for removed nodes is the last part of the check.
+        ClusterTls pausing = server.tls().refusing(_ -> {
+            Thread thread = Thread.ofPlatform().start(distrust);
+            await().until(() ->
+                    Set.of(Thread.State.WAITING, Thread.State.TERMINATED).contains(thread.getState()));
+            return false;
+        });
+        int port = serve(pausing.server());
+
+        assertThatThrownBy(() -> {
+                    Iterator<HealthCheckResponse> stream = watch(channel(caller, port));
+                    stream.next();
+                })
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageNotContaining("DEADLINE_EXCEEDED");
+        assertThat(distrust.get(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    @Test
+    void aConnectionIsReplacedUntilBothSidesHaveShownTheirNewCertificates() throws Exception {
+        ManagedChannel channel = channel(caller, serve(server.tls().server()));
+        caller.present();
+        Iterator<HealthCheckResponse> half = watch(channel);
+        server.present();
+
+        caller.tls().replaceConnections();
+
+        assertThatThrownBy(half::next).hasMessageStartingWith("UNAVAILABLE");
+        Iterator<HealthCheckResponse> whole = watch(channel);
+        caller.tls().replaceConnections();
+        caller.distrust();
+        server.distrust();
+        assertThatTheLastStreamRuns(whole);
+    }
+}
