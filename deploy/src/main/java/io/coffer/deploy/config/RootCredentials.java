@@ -166,6 +166,11 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
         return keys.exists(HOST_FILE) ? parse(keys.readSmall(HOST_FILE, MAX_FILE_BYTES)) : Optional.empty();
     }
 
+    /** The root's pair in a directory of keys; empty if it is missing or damaged. */
+    public static Optional<RootCredentials> keptUnlessDamaged(SmallFiles keys) throws IOException {
+        return keys.exists(FILE) ? parse(keys.readSmall(FILE, MAX_FILE_BYTES)) : Optional.empty();
+    }
+
     private static Optional<RootCredentials> read(SmallFiles keys) throws IOException, StartException {
         if (!keys.exists(FILE)) {
             return Optional.empty();

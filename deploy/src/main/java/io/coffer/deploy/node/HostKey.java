@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the key with which root on a metaserver's host manages the cluster (decision 0069). It is a key of the root account, and is made again when
  * the file or the stored key is missing. Used by one thread at a time.
  */
-record HostKey(Node self, FileSystem keys, AccountKeys accounts, SecureRandom random) {
+record HostKey(Node self, FileSystem keys, AccountKeys accounts, RootKeyFile rootFile, SecureRandom random) {
     private static final Logger LOG = LoggerFactory.getLogger(HostKey.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -35,7 +35,10 @@ record HostKey(Node self, FileSystem keys, AccountKeys accounts, SecureRandom ra
         } catch (IOException | RefusedException | RequestException e) {
             LOG.warn("this host has no admin key yet: {}", e.getMessage());
         }
-        return Job.every(JobKind.HOST_KEY, INTERVAL, this::ensure)
+        return Job.every(JobKind.HOST_KEY, INTERVAL, () -> {
+                    ensure();
+                    rootFile.follow();
+                })
                 .watching(Changes.Kind.SETTINGS)
                 .abandonedAfter(Duration.ZERO);
     }

@@ -146,7 +146,11 @@ public final class MetaserverProcess implements RoleProcess {
                     new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> true));
             this.made = rootKey(node, key.get(), gateway.gateway(), metadata, environment.variables(), random);
             HostKey hostKey = new HostKey(
-                    node.node(reachedAt, raft), node.keys(), gateway.gateway().accounts(), random);
+                    node.node(reachedAt, raft),
+                    node.keys(),
+                    gateway.gateway().accounts(),
+                    new RootKeyFile(node.keys(), gateway.gateway().rootPairs(), metadata, key),
+                    random);
             resources.add(context.scheduler().start(hostKey.begin()));
             resources.add(context.scheduler().start(new ClusterKeyFile(node.keys()).job(key)));
             OwnDrives.serve(gateway.gateway().peers(), config.node(), Map::of);

@@ -64,8 +64,7 @@ final class RootAccountKey {
                 if (root.isEmpty()) {
                     return Optional.empty();
                 }
-                gateway.accounts().ensureRootKey(root.get().id(), pair.accessKey(), pair.secretKey());
-                return Optional.of(true);
+                return Optional.of(gateway.rootPairs().offer(root.get().id(), pair.accessKey(), pair.secretKey()));
             } catch (RefusedException e) {
                 if (refusals.incrementAndGet() < ATTEMPTS) {
                     return Optional.empty();

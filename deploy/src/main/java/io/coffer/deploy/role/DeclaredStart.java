@@ -81,7 +81,8 @@ public final class DeclaredStart {
                 TimedCalls.of(context.metadata(), context.clock(), context.random(), TIMEOUT);
         NamedValue<AppliedItems, MetadataUnavailableException> record = new NamedValue<>(
                 calls, ValueNames.DECLARED_STATE, AppliedItems.NONE, AppliedItems::decode, AppliedItems::encode);
-        AppliedItems.Hashes hashes = new AppliedItems.Hashes(key.bytes());
+        // With other hashes after a renewal, the file would bring back the secrets that have been replaced.
+        AppliedItems.Hashes hashes = new AppliedItems.Hashes(key.first().bytes());
         long revision = -1;
         for (int attempt = 1; pending != null; attempt++) {
             try {

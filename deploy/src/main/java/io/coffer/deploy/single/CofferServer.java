@@ -216,8 +216,9 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                             () -> MetaserverRole.notReady(meta).or(declared::notReady), drains::hasAllCopies));
             this.auditTrail = gateway.audit();
             auditTrail.mirrorWith(audit::follow);
-            gateway.gateway().accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
-            storeKeys.noteRoot(root);
+            if (gateway.gateway().rootPairs().offer(ready.root().id(), root.accessKey(), root.secretKey())) {
+                storeKeys.noteRoot(root);
+            }
             if (accepted.lostKey()) {
                 replaceLostKeys(gateway);
             }

@@ -16,8 +16,10 @@ import io.coffer.gateway.access.federation.KeystoneLogins;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.identity.CredentialRenewal;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.NamedPrincipals;
+import io.coffer.gateway.access.identity.RootPairs;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.access.settings.ProfileChanges;
@@ -55,6 +57,8 @@ final class AccessLayer {
     final BrowserSessions browsers;
     final ClientAddresses addresses;
     final AccountKeys accounts;
+    final RootPairs rootPairs;
+    final CredentialRenewal credentialRenewal;
     final KeystoneLogins cloud;
     final WorkRights work;
     final Issuers issuers;
@@ -98,6 +102,8 @@ final class AccessLayer {
                 settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());
         addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains(), hosts::sharedName);
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
+        rootPairs = new RootPairs(metadata, parts.sealer());
+        credentialRenewal = new CredentialRenewal(metadata, identities, parts.sealer(), clock, Thread::sleep);
         cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
         issuers = new Issuers(metadata, identities, clock);
         work = new WorkAuthorizer(new WorkAuthorizer.Parts(

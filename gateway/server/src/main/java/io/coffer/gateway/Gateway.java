@@ -24,7 +24,9 @@ import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.federation.KeystoneLogins;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.identity.CredentialRenewal;
 import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.identity.RootPairs;
 import io.coffer.gateway.access.identity.SecretSealing;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.access.settings.ProfileChanges;
@@ -296,6 +298,14 @@ public final class Gateway implements Measured {
         return access.accounts;
     }
 
+    public RootPairs rootPairs() {
+        return access.rootPairs;
+    }
+
+    public CredentialRenewal credentialRenewal() {
+        return access.credentialRenewal;
+    }
+
     /** Returns the handler of the admin address, which also serves metrics and health. */
     public ExchangeHandler admin() {
         return api.adminAddress;
@@ -362,7 +372,11 @@ public final class Gateway implements Measured {
         WorkAssignment.Source share = share(self);
         FeatureLayer.JobContext context = new FeatureLayer.JobContext(scheduler, self, share);
         List<Job> jobs = new ArrayList<>(access.identities.jobs());
-        jobs.add(new SecretSealing(store.metadata, access.identities, access.profiles::sealHooks).job());
+        jobs.add(new SecretSealing(store.metadata, access.identities, () -> {
+                    access.profiles.sealHooks();
+                    access.rootPairs.noteOwn();
+                })
+                .job());
         jobs.add(store.rootKeys.job());
         jobs.addAll(store.rewrites.jobs(share, packAfter));
         jobs.addAll(features.jobs(context));

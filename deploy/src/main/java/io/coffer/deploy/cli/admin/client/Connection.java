@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin.client;
 
 import io.coffer.common.io.GivenFile;
+import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.RootCredentials;
@@ -13,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -100,6 +102,17 @@ public final class Connection {
     /** Whether the command manages the cluster of this host. */
     public boolean usesHostDefaults() {
         return hostDefaults().isPresent();
+    }
+
+    /** Has the host make a new key, if the command would sign with the host's. The new one is neither disabled nor limited, and no thief has it. */
+    public void freshenHostKey(Consumer<String> progress) throws AdminFailure {
+        Optional<HostDefaults> host = hostDefaults();
+        String own = credentials(address()).accessKey();
+        if (host.isPresent()
+                && AccessKey.looksLikeHostKey(own)
+                && host.get().key().filter(key -> key.accessKey().equals(own)).isPresent()) {
+            host.get().freshenKey(progress);
+        }
     }
 
     /** The admin address with the caller's key, without a session of the second factor. */

@@ -7,8 +7,10 @@ import io.coffer.deploy.config.StartException;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
 
 /**
  * The defaults of {@code coffer admin} that {@code coffer setup} and {@code coffer join} leave on a host, and the Helm chart in a pod. They are not read from the node's
@@ -27,6 +29,7 @@ public record HostDefaults(String address, String ca, String keyDirectory, boole
 
     private static final String METASERVER_ADMIN = "http://127.0.0.1:9102";
     private static final int MAX_BYTES = 1 << 16;
+    private static final int MAX_KEY_SECONDS = 120;
 
     public HostDefaults(String address, String ca, String keyDirectory) {
         this(address, ca, keyDirectory, false);
@@ -65,6 +68,33 @@ public record HostDefaults(String address, String ca, String keyDirectory, boole
         return "# The defaults of 'coffer admin' on this host.\naddress=%s\nca=%s\nkey-directory=%s\n"
                         .formatted(address, ca, keyDirectory)
                 + (pinned ? "pinned=true\n" : "");
+    }
+
+    /** Deletes the key of this host, and waits for its metaserver to make another. It does nothing on a host without one. */
+    void freshenKey(Consumer<String> progress) throws AdminFailure {
+        File file = new File(keyDirectory, RootCredentials.KEYS + "/" + RootCredentials.HOST_FILE);
+        if (!file.canRead()) {
+            return;
+        }
+        if (!file.delete()) {
+            throw new AdminFailure("can't delete " + file + ": run this command as root");
+        }
+        progress.accept(
+                "waiting up to a minute for a new key of this host, which proves that root on the host is asking");
+        try {
+            for (int waited = 0; !file.canRead(); waited++) {
+                if (waited == MAX_KEY_SECONDS) {
+                    throw new AdminFailure(
+                            "the metaserver of this host has made no new key: check that it runs, and that most metaservers are up");
+                }
+                Thread.sleep(Duration.ofSeconds(1));
+            }
+            // The metaserver stores the key after it has written the file.
+            Thread.sleep(Duration.ofSeconds(2));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AdminFailure("the command was interrupted; run it again");
+        }
     }
 
     boolean hasRootPair() {

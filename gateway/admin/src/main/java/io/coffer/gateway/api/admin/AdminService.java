@@ -53,6 +53,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,6 +72,9 @@ public final class AdminService implements ExchangeHandler {
 
     /** A constant, so that a client can use it without initialising this class and its log. */
     public static final String SIGNING_SERVICE = "coffer-admin";
+
+    /** The routes for which {@linkplain Safeguards#isRootOnHost root on a host} needs no second factor. */
+    private static final Set<String> OPEN_TO_ROOT_ON_HOST = Set.of("PrepareRenewal", "StartRenewal");
 
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
@@ -276,7 +280,9 @@ public final class AdminService implements ExchangeHandler {
         Caller caller = parts.identities().caller(signed, "admin");
         Route route = found.orElseThrow(() -> routes.missing(segments));
         Scope scope = Scope.of(route, caller);
-        if (SecondFactorRoutes.isNeededFor(route)) {
+        if (SecondFactorRoutes.isNeededFor(route)
+                && !(OPEN_TO_ROOT_ON_HOST.contains(route.name())
+                        && parts.identities().safeguards().isRootOnHost(caller.identity()))) {
             parts.identities().safeguards().requireSecondFactor(caller.identity());
         }
         ticket.sentBy(caller.identity());
@@ -285,6 +291,9 @@ public final class AdminService implements ExchangeHandler {
                 caller.identity(),
                 ticket);
         ticket.awaitTurn(caller.identity());
+        if (route.changes()) {
+            parts.identities().access().gate().requireStanding(caller.identity());
+        }
         AdminRequest.Charger charger =
                 (bucket, kind) -> exchange.charge().admit(caller.identity(), bucket, kind, ticket::endTurn);
         return run(

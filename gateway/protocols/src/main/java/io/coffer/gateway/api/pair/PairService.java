@@ -147,6 +147,7 @@ public record PairService(
 
     private PairAnswers.Answer answerQuestion(String label, Request request, Identity.Signed who, byte[] all)
             throws PairException, RefusedException, RequestException {
+        identities.access().gate().requireOpenTo(Caller.of(who, request.peer(), clock.millis()));
         PairSigner signer = new PairSigner(identities, request, who);
         try {
             return answers.answer(label, signer, RemoteClient.cipher(authenticator.secretOf(request)), all);

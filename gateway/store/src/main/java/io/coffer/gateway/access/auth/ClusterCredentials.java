@@ -8,6 +8,7 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.share.Party;
@@ -105,7 +106,8 @@ public final class ClusterCredentials implements CredentialSource {
 
     private volatile long confirmedMillis;
 
-    private record Token(String text, SessionTokens.Use use) {
+    /** With the cluster key in its name, the entry of a session is not found after a renewal. */
+    private record Token(String text, SessionTokens.Use use, ClusterKey key) {
         @Override
         public String toString() {
             return "Token[hidden]";
@@ -164,20 +166,20 @@ public final class ClusterCredentials implements CredentialSource {
     @Override
     public Optional<Credential> findSession(String token, SessionTokens.Use use) throws RequestException {
         long now = clock.millis();
-        Token name = new Token(token, use);
+        Token name = new Token(token, use, tokens.key());
         Entry entry = believed(name, now);
         if (entry != null) {
             return Optional.ofNullable(entry.loaded.credential());
         }
         Session session = tokens.open(token, use).orElse(null);
-        if (session == null) {
+        if (session == null && !tokens.isOutdated(token, use)) {
             return Optional.empty();
         }
-        if (now >= session.expiresMillis()) {
+        if (session == null || now >= session.expiresMillis()) {
             throw new RequestException(RequestError.EXPIRED_TOKEN);
         }
         // An ended session is remembered by its short key, since unknown entries are bounded only by their number.
-        Token ended = new Token(session.accessKey(), use);
+        Token ended = new Token(session.accessKey(), use, name.key);
         if (believed(ended, now) != null) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.auth;
 
 import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ public final class SessionTokens {
     public static final int MAX_LENGTH = 8192;
 
     private final Sealer sealer;
+    private final Sealer current;
 
     /** The purpose of a token. A token is never valid for another purpose, because the first kind is visible in links. */
     public enum Use {
@@ -35,6 +37,7 @@ public final class SessionTokens {
 
     public SessionTokens(SecretSealer sealer) {
         this.sealer = sealer.sealer();
+        this.current = sealer.sealer().withoutFormerVersions();
     }
 
     public String seal(Session session, Use use) {
@@ -42,8 +45,22 @@ public final class SessionTokens {
         return StandardCharsets.US_ASCII.decode(text).toString();
     }
 
-    /** Empty for what this cluster has not sealed for that use. */
+    /** Empty for what this cluster has not sealed for that use, or has sealed before the last renewal of its key. */
     public Optional<Session> open(String token, Use use) {
+        return open(current, token, use);
+    }
+
+    /** Whether a renewal of the cluster key has ended a token. Its content proves nothing, because an intruder may have the former key. */
+    public boolean isOutdated(String token, Use use) {
+        return open(token, use).isEmpty() && open(sealer, token, use).isPresent();
+    }
+
+    /** The present cluster key. A token that has opened under another one must be opened again. */
+    ClusterKey key() {
+        return sealer.key();
+    }
+
+    private static Optional<Session> open(Sealer sealer, String token, Use use) {
         if (token.length() > MAX_LENGTH) {
             return Optional.empty();
         }

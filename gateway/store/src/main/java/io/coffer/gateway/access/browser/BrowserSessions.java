@@ -189,11 +189,11 @@ public final class BrowserSessions {
                 .orElseThrow(() -> new RequestException(RequestError.NOT_SIGNED_IN));
     }
 
-    /** Whether a token is genuine and past its time. A forged or revoked one is not. */
+    /** Whether a token is genuine and past its time, or older than the cluster key. A forged or revoked one is not. */
     public boolean hasExpired(String token) {
         return tokens.open(token, SessionTokens.Use.BROWSER)
-                .filter(session -> clock.millis() >= session.expiresMillis())
-                .isPresent();
+                .map(session -> clock.millis() >= session.expiresMillis())
+                .orElseGet(() -> tokens.isOutdated(token, SessionTokens.Use.BROWSER));
     }
 
     private boolean belongsTo(String token, @Nullable String id) {

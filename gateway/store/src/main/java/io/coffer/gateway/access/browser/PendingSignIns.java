@@ -23,7 +23,7 @@ public final class PendingSignIns {
     private final Cookie cookie;
 
     PendingSignIns(Sealer sealer, InstantSource clock) {
-        this.sealer = sealer;
+        this.sealer = sealer.withoutFormerVersions();
         this.clock = clock;
         this.cookie = new Cookie("coffer-sign-in-" + sealer.fingerprint());
     }

@@ -23,10 +23,16 @@ public final class IdentityAccess {
     private final IdentityStore store;
 
     private final IdentityActs acts;
+    private final RenewalGate gate;
 
     IdentityAccess(IdentityStore store, Safeguards safeguards, Devices devices, RootPasswords roots) {
         this.store = store;
         this.acts = new IdentityActs(store, safeguards, devices, roots);
+        this.gate = new RenewalGate(store, roots);
+    }
+
+    public RenewalGate gate() {
+        return gate;
     }
 
     IdentityActs acts() {
@@ -144,6 +150,9 @@ public final class IdentityAccess {
         if (!mayByItself && !administers(caller, store.account(entity.account()))) {
             throw refused("Only an operator may change a user who has or gets an operator's role.");
         }
+        if (was.isOfCluster() || is.isOfCluster()) {
+            gate.requireOpenTo(caller);
+        }
     }
 
     /** @param user whose keys they are; null for the account's own */
@@ -154,6 +163,8 @@ public final class IdentityAccess {
                 && !administers(caller, store.account(account))) {
             throw refused(
                     "The keys of an account's root are changed only by an operator, or with one of them that has no limits of its own.");
+        } else if (caller.account().root() && account.equals(caller.account().id())) {
+            gate.requireOpenTo(caller);
         }
     }
 

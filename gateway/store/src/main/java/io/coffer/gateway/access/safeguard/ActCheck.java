@@ -104,6 +104,15 @@ public final class ActCheck {
         }
     }
 
+    /** The same for an act that a thief of a host's key must not do either. Only {@linkplain Safeguards#isRootOnHost root on a host} needs no approval. */
+    public void protectUnlessRootOnHost(Act act, String subject, Object... ids) throws RequestException {
+        if (safeguards.isRootOnHost(sender)) {
+            pass(safeguards.rule(), act, subject);
+        } else {
+            protect(act, subject, ids);
+        }
+    }
+
     private boolean isFromHost() throws RequestException {
         if (!(sender instanceof Identity.Signed signed) || !signed.standing().isHolder()) {
             return false;

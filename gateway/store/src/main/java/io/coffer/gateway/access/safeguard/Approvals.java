@@ -202,8 +202,8 @@ public final class Approvals {
         decide(id, request -> request.withUse(""));
     }
 
-    /** Requests were made and approved under one rule, and do not outlast it. */
-    void vetoAll(String by) throws RequestException {
+    /** Ends all open requests, because they must outlast neither their rule nor the credentials of their approvers. */
+    public void vetoAll(String by) throws RequestException {
         long now = metadata.lastLockTime().lockMillis();
         stored.update(book -> new Book(book.requests().stream()
                 .map(one -> one.stateAt(now).isOpen() ? one.withVeto(by) : one)

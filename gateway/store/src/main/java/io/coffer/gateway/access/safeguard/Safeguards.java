@@ -1,6 +1,8 @@
 package io.coffer.gateway.access.safeguard;
 
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.trace.Work;
@@ -12,6 +14,7 @@ import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /** The stored {@link SafeguardRule}, and the entry of all front ends to the check of protected acts. Thread-safe; blocks. */
 public final class Safeguards {
     private static final Logger LOG = LoggerFactory.getLogger(Safeguards.class);
+
+    /** The age up to which the key of a host proves that its holder is on the host now. */
+    private static final Duration FRESH_HOST_KEY = Duration.ofMinutes(15);
 
     private final Parts parts;
     private final JsonValue<SafeguardRule> stored;
@@ -93,6 +99,21 @@ public final class Safeguards {
                 && who.accessKey().equals(parts.rescueKey)
                 && who.principal() instanceof Principal.Root
                 && who.standing().operator() == OperatorRole.FULL;
+    }
+
+    /** Whether the sender has a key that a host has just made, as it does when root deletes the key's file. An older key may come from a copy of the host. */
+    public boolean isRootOnHost(Identity sender) throws RequestException {
+        return sender instanceof Identity.Signed who
+                && who.standing().isHolder()
+                && AccessKey.looksLikeHostKey(who.standing().lineage().accessKey())
+                && parts
+                        .metadata
+                        .read(new IdentityQuery.GetKey(who.standing().lineage().accessKey()))
+                        .keys()
+                        .stream()
+                        .anyMatch(key -> key.isHostKey()
+                                && key.rotation().millis() == 0
+                                && parts.clock.millis() - key.createdMillis() < FRESH_HOST_KEY.toMillis());
     }
 
     /** Whether the sender may only read and obtain sessions. This costs nothing unless its credential is an operator's. */

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.common.renewal.Renewal;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.unit.Durations;
@@ -133,7 +134,17 @@ final class TokenOperations {
 
     /** Returns the time at which the token expires. */
     private String store(AdminRequest request, Invitation invitation, Node.Role role, Duration ttl, boolean forHosts)
-            throws RefusedException, RequestException {
+            throws AdminException, RefusedException, RequestException {
+        if (Renewal.stored(metadata)
+                .read()
+                .value()
+                .filter(Renewal::withholdsSecrets)
+                .isPresent()) {
+            throw new AdminException(
+                    409,
+                    "RenewalRunning",
+                    "nothing can join while the secrets are being renewed; 'coffer admin secrets status' shows the progress");
+        }
         request.protect(Act.CREATE_JOIN_TOKEN, "the cluster");
         long expires = clock.instant().plus(ttl).toEpochMilli();
         metadata.submit(new ClusterCommand.CreateToken(

@@ -26,14 +26,6 @@ final class LocalSite {
 
     static final int REVISIONS_PER_EPOCH = 64;
 
-    private static final PairCalls.Line HELD = new PairCalls.Line() {
-        @Override
-        public <A> A call(String name, PairCalls.Question question, Class<A> answer) throws RemoteException {
-            throw new RemoteException(
-                    "this site was restored from a backup; if it replaces the original, repeat 'coffer admin pair start'");
-        }
-    };
-
     final NamedValue<Optional<Pairing>, RequestException> stored;
 
     private final Parts parts;
@@ -49,9 +41,30 @@ final class LocalSite {
         return new PairSender(parts, items, merger(pairing), unlessRestored(pairing, line), pairing, self());
     }
 
-    /** A restored cluster may be a trial beside the original, so it sends no changes until an operator renews the pairing. */
+    /** A restored cluster may be a trial beside the original, so it sends no changes until an operator renews the pairing. Neither does one whose secrets were renewed, because an intruder could read them. */
     PairCalls.Line unlessRestored(Pairing pairing, PairCalls.Line line) throws RequestException {
-        return stored.read().revision() - pairing.startRevision() < REVISIONS_PER_EPOCH ? line : HELD;
+        if (stored.read().revision() - pairing.startRevision() >= REVISIONS_PER_EPOCH) {
+            return held(
+                    "this site was restored from a backup; if it replaces the original, repeat 'coffer admin pair start'");
+        }
+        boolean endedByRenewal = parts.sealer().sealer().key().versions().size() > 1
+                && parts.metadata()
+                        .read(new IdentityQuery.GetKey(pairing.accessKey()))
+                        .keys()
+                        .isEmpty();
+        return endedByRenewal
+                ? held(
+                        "the secrets of this site were renewed; renew those of the other site too, and repeat 'coffer admin pair start'")
+                : line;
+    }
+
+    private static PairCalls.Line held(String reason) {
+        return new PairCalls.Line() {
+            @Override
+            public <A> A call(String name, PairCalls.Question question, Class<A> answer) throws RemoteException {
+                throw new RemoteException(reason);
+            }
+        };
     }
 
     /** Uses the remote as it is stored at the time of each call. */

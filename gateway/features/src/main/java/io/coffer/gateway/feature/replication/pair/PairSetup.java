@@ -5,6 +5,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.renewal.Renewal;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.ActCheck;
@@ -34,6 +36,7 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
     private static final String NO_ACCOUNT = "000000000000";
 
     void start(Terms terms) throws PairException, RefusedException, RemoteException, RequestException {
+        ClusterKey key = requireNoRenewal();
         PairMember self = site.self();
         try (RemoteClient client = parts.remotes().open(terms.peer());
                 RemoteClient admin = parts.remotes().open(terms.admin())) {
@@ -67,6 +70,7 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
                         PairCalls.JOIN,
                         new PairCalls.Question(self, id, List.of(), false, here, null, null, null, null),
                         PairCalls.Way.class);
+                requireNoRenewalSince(key);
                 store(
                         id,
                         peer.site(),
@@ -84,6 +88,26 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
                     parts.accounts().deleteKey(here.accessKey());
                 }
             }
+        }
+    }
+
+    /** A pairing hands out all secrets, and a renewal must first end the credentials that may be stolen. Returns the present cluster key. */
+    private ClusterKey requireNoRenewal() throws PairException, RequestException {
+        ClusterKey key = parts.sealer().sealer().key();
+        if (Renewal.stored(parts.metadata())
+                .read()
+                .value()
+                .filter(Renewal::withholdsSecrets)
+                .isPresent()) {
+            throw new PairException("the secrets of the cluster are being renewed; try again afterwards");
+        }
+        return key;
+    }
+
+    /** The other site decides how long a call takes, so a whole renewal may have passed. */
+    private void requireNoRenewalSince(ClusterKey before) throws PairException, RequestException {
+        if (!requireNoRenewal().equals(before)) {
+            throw new PairException("the secrets of the cluster were renewed meanwhile; try again");
         }
     }
 
@@ -105,6 +129,7 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
         if (way == null || !question.pairing().matches("[0-9a-f]{16}")) {
             throw new PairException("the call is incomplete");
         }
+        ClusterKey key = requireNoRenewal();
         requireFree(site.hello(), question.from());
         Remote remote = remote(way);
         signer.protect(Map.of("cluster", question.from().cluster(), "address", way.endpoint(), "addressCa", way.ca()));
@@ -120,6 +145,7 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
                             ? "that is the address of another store"
                             : e.getMessage()));
         }
+        requireNoRenewalSince(key);
         PairCalls.Way here = newWay("", "");
         store(question.pairing(), question.from(), false, here, remote);
         return here;
