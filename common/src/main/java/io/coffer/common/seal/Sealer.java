@@ -21,6 +21,10 @@ import javax.crypto.spec.GCMParameterSpec;
  */
 public final class Sealer {
     private static final byte VERSION = 1;
+
+    /** The version of a sealed secret that ends with the {@linkplain #markOf mark} of its first sealing. */
+    private static final byte MARKED = 2;
+
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final int MIN_BYTES = 1 + NONCE_BYTES + TAG_BITS / 8;
@@ -98,12 +102,21 @@ public final class Sealer {
 
     /** Returns a head followed by the sealed secret. It allocates once, because backups seal megabytes at a time, also on a small heap. */
     public byte[] sealAfter(byte[] head, String of, byte[] secret) {
+        return seal(head, of, secret, new byte[0]);
+    }
+
+    private byte[] seal(byte[] head, String of, byte[] secret, byte[] mark) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
-        byte[] out = new byte[head.length + MIN_BYTES + secret.length];
-        int written = ByteBuffer.wrap(out).put(head).put(VERSION).put(nonce).position();
+        byte[] out = new byte[head.length + MIN_BYTES + secret.length + mark.length];
+        int written = ByteBuffer.wrap(out)
+                .put(head)
+                .put(mark.length == 0 ? VERSION : MARKED)
+                .put(nonce)
+                .position();
+        System.arraycopy(mark, 0, out, out.length - mark.length, mark.length);
         try {
-            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, sealing(), nonce, of);
+            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, sealing(), nonce, of, mark);
             // The JDK takes fifty times as long for megabytes in one call, until it has compiled that call.
             for (int from = 0; from < secret.length; from += SLICE_BYTES) {
                 written += cipher.update(secret, from, Math.min(SLICE_BYTES, secret.length - from), out, written);
@@ -118,16 +131,18 @@ public final class Sealer {
     /** @throws GeneralSecurityException if it was sealed with another cluster key or for something else, or was changed */
     public byte[] open(String of, ByteBuffer sealed) throws GeneralSecurityException {
         ByteBuffer in = sealed.duplicate();
-        if (in.remaining() < MIN_BYTES || in.get() != VERSION) {
+        byte version = in.hasRemaining() ? in.get() : 0;
+        byte[] mark = new byte[version == MARKED ? Long.BYTES : 0];
+        if (sealed.remaining() < MIN_BYTES + mark.length || (version != VERSION && version != MARKED)) {
             throw new GeneralSecurityException("not a sealed secret of a known version");
         }
         byte[] nonce = new byte[NONCE_BYTES];
-        in.get(nonce);
+        in.get(nonce).get(in.limit() - mark.length, mark).limit(in.limit() - mark.length);
         // Slices would only be gathered in a growing buffer, because the tag is checked first.
-        byte[] secret = new byte[sealed.remaining() - MIN_BYTES];
+        byte[] secret = new byte[sealed.remaining() - MIN_BYTES - mark.length];
         for (Iterator<SecretKey> candidates = opening().iterator(); ; ) {
             try {
-                cipher(Cipher.DECRYPT_MODE, candidates.next(), nonce, of)
+                cipher(Cipher.DECRYPT_MODE, candidates.next(), nonce, of, mark)
                         .doFinal(in.duplicate(), ByteBuffer.wrap(secret));
                 return secret;
             } catch (AEADBadTagException e) {
@@ -144,11 +159,28 @@ public final class Sealer {
      * @throws GeneralSecurityException if no version opens it
      */
     public Optional<ByteBuffer> reseal(String of, ByteBuffer sealed) throws GeneralSecurityException {
+        return reseal(of, sealed, new byte[0]);
+    }
+
+    /** Like {@link #reseal}, but the result has the same {@linkplain #markOf mark}. Only nodes of cluster version 9 open it. */
+    public Optional<ByteBuffer> resealWithMark(String of, ByteBuffer sealed) throws GeneralSecurityException {
+        return reseal(
+                of,
+                sealed,
+                ByteBuffer.allocate(Long.BYTES).putLong(markOf(sealed)).array());
+    }
+
+    /** The end of a sealed secret. It comes from the authentication tag, so it differs for every sealing and says nothing of the secret. 0 for no bytes. */
+    public static long markOf(ByteBuffer sealed) {
+        return sealed.remaining() < Long.BYTES ? 0 : sealed.duplicate().getLong(sealed.limit() - Long.BYTES);
+    }
+
+    private Optional<ByteBuffer> reseal(String of, ByteBuffer sealed, byte[] mark) throws GeneralSecurityException {
         try {
             withoutFormerVersions().open(of, sealed);
             return Optional.empty();
         } catch (AEADBadTagException _) {
-            return Optional.of(seal(of, open(of, sealed)));
+            return Optional.of(ByteBuffer.wrap(seal(new byte[0], of, open(of, sealed), mark)));
         }
     }
 
@@ -171,10 +203,12 @@ public final class Sealer {
         return new Sealer(derive(purpose), random);
     }
 
-    private static Cipher cipher(int mode, SecretKey key, byte[] nonce, String of) throws GeneralSecurityException {
+    private static Cipher cipher(int mode, SecretKey key, byte[] nonce, String of, byte[] mark)
+            throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(CIPHER);
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD(of.getBytes(StandardCharsets.UTF_8));
+        cipher.updateAAD(mark);
         return cipher;
     }
 }

@@ -52,6 +52,30 @@ final class SealerFormatTest {
     }
 
     @Test
+    void goldenBytesWithAMark() throws Exception {
+        String golden = "02000102030405060708090a0b060992f230df668e7a518f983781a3dd391d4445af880ae372ac0975c0c2";
+        Sealer renewed = key(7).with(key(8)).sealingWithNewest().sealer(new Counting());
+
+        assertThat(HEX.formatHex(bytes(
+                        renewed.resealWithMark("AKIAEXAMPLE", sealer.seal("AKIAEXAMPLE", "sesame".getBytes(UTF_8)))
+                                .orElseThrow())))
+                .isEqualTo(golden);
+        assertThat(renewed.open("AKIAEXAMPLE", ByteBuffer.wrap(HEX.parseHex(golden))))
+                .asString(UTF_8)
+                .isEqualTo("sesame");
+    }
+
+    @Test
+    void goldenBytesOfKeys() {
+        ClusterKey renewed = key(7).with(key(8)).sealingWithNewest();
+        String golden = "07".repeat(32) + "08".repeat(32) + "01" + "176eff11";
+
+        assertThat(HEX.formatHex(key(7).bytes())).isEqualTo("07".repeat(32));
+        assertThat(HEX.formatHex(renewed.bytes())).isEqualTo(golden);
+        assertThat(ClusterKey.parse(HEX.parseHex(golden))).contains(renewed);
+    }
+
+    @Test
     void aLongSecretIsAllocatedOnceInEachDirection() throws Exception {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         byte[] secret = new byte[(2 << 20) + 5];

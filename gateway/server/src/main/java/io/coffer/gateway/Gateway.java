@@ -176,7 +176,7 @@ public final class Gateway implements Measured {
         this.api = new ApiLayer(settings, parts, store, access, features);
         this.sources = parts.federation();
         this.resealing =
-                new Resealing(new Resealer(store.metadata, parts.sealer().sealer()), store, access, features);
+                new Resealing(new Resealer(store.metadata, parts.sealer().sealer()), store, access, features, api);
         List.of(
                         store.metadata,
                         store.places,

@@ -68,7 +68,10 @@ public final class MemoryGateways implements AutoCloseable {
     private static final int INLINE_LIMIT = 16 << 10;
 
     private final SecureRandom random = new SecureRandom();
-    private final SecretSealer sealer = new SecretSealer(ClusterKey.make(random).sealer(random));
+
+    /** The sealer of the gateways that are made from now on. */
+    public SecretSealer sealer = new SecretSealer(ClusterKey.make(random).sealer(random));
+
     private final RootKeys roots =
             new RootKeys(List.of(new LocalRootKey(ClusterKey.make(random), random)), RootKeys.Origin.SINGLE_NODE);
     private final AtomicLong millis =

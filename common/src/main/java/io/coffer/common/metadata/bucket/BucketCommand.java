@@ -171,12 +171,20 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      * @param content null to have none
      * @param ifRevision the revision of the document to replace, or 0 if there must be none; any other is refused with
      *     STALE_EPOCH. Null to replace whichever
+     * @param resealed whether only the sealing of its secrets differs. That is no change of a setting, and a deleted bucket takes it too
      */
     record SetBucketDocument(
             BucketId bucket,
             DocumentKind kind,
             @Nullable ByteBuffer content,
-            @Nullable Long ifRevision) implements BucketCommand<BucketReply> {
+            @Nullable Long ifRevision,
+            boolean resealed)
+            implements BucketCommand<BucketReply> {
+        public SetBucketDocument(
+                BucketId bucket, DocumentKind kind, @Nullable ByteBuffer content, @Nullable Long ifRevision) {
+            this(bucket, kind, content, ifRevision, false);
+        }
+
         public SetBucketDocument(BucketId bucket, DocumentKind kind, @Nullable ByteBuffer content) {
             this(bucket, kind, content, null);
         }

@@ -23,4 +23,11 @@ public sealed interface ClusterQuery<R extends Reply> extends SystemGroupQuery<R
 
     /** A named value of the cluster; NO_SUCH_DOCUMENT. */
     record GetDocument(String name) implements ClusterQuery<DocumentReply> {}
+
+    /**
+     * A page of the names with a prefix, without those of empty values. It needs cluster version 9.
+     *
+     * @param after the {@code next} of the page before; empty for the first
+     */
+    record ListDocuments(String prefix, String after) implements ClusterQuery<DocumentNames> {}
 }

@@ -107,8 +107,9 @@ final class BucketSettingRules {
         boolean evenDeleted = c.kind() == DocumentKind.POLICY
                 && c.ifRevision() != null
                 && ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_6);
-        StoredBucket stored =
-                evenDeleted ? BucketRules.requireEvenDeleted(tx, c.bucket()) : BucketRules.require(tx, c.bucket());
+        StoredBucket stored = evenDeleted || c.resealed()
+                ? BucketRules.requireEvenDeleted(tx, c.bucket())
+                : BucketRules.require(tx, c.bucket());
         BucketSettings settings = stored.bucket().settings();
         if (c.ifRevision() != null && c.ifRevision() != settings.revisionOf(c.kind())) {
             throw new RefusedException(Refusal.STALE_EPOCH, "the document was changed meanwhile");
@@ -133,7 +134,9 @@ final class BucketSettingRules {
         }
         BucketSettings changed = settings.withDocument(c.kind(), true);
         tx.put(BucketRows.BUCKET_DOCUMENTS, row, new BucketDocumentReply(changed.revision(), c.content()));
-        noteChange(tx, stamp, stored.bucket(), c.kind());
+        if (!c.resealed()) {
+            noteChange(tx, stamp, stored.bucket(), c.kind());
+        }
         return put(tx, stored, changed);
     }
 

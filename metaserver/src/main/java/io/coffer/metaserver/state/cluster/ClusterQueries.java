@@ -10,12 +10,14 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterMapReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentNames;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.MarksReply;
 import io.coffer.common.metadata.cluster.TokensReply;
 import io.coffer.metaserver.store.GroupFormat;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Tables;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,9 @@ import java.util.function.Supplier;
 
 /** Answers the queries about the cluster. Thread-safe. */
 public final class ClusterQueries {
+    /** Each name costs the reading of its value, which may be large. */
+    private static final int NAMES_PER_PAGE = 100;
+
     private final Supplier<Map<NodeId, KnownVersions>> nodeVersions;
 
     private final CommittedMap map;
@@ -44,6 +49,7 @@ public final class ClusterQueries {
             case ClusterQuery.GetMemberMarks q -> marks(reader, q);
             case ClusterQuery.ListTokens() -> new TokensReply(reader.all(ClusterRows.TOKENS, Keys.letter('t')));
             case ClusterQuery.GetDocument q -> document(reader, q);
+            case ClusterQuery.ListDocuments q -> names(reader, q);
             case ClusterQuery.GetClusterId() -> clusterId(reader);
         };
     }
@@ -76,6 +82,24 @@ public final class ClusterQueries {
             setbacks.add(count == null ? 0 : count);
         }
         return List.copyOf(setbacks);
+    }
+
+    private static Reply names(Reader reader, ClusterQuery.ListDocuments q) {
+        byte[] prefix = ClusterRows.document(q.prefix());
+        byte[] from = q.after().isEmpty() ? prefix : ClusterRows.document(q.after() + '\0');
+        List<String> names = new ArrayList<>();
+        try (Rows<DocumentReply> rows = reader.scan(ClusterRows.DOCUMENTS, from, Keys.successor(prefix))) {
+            for (int read = 1; rows.valid(); rows.next(), read++) {
+                DocumentReply document = rows.value();
+                if (document.value().hasRemaining()) {
+                    names.add(document.name());
+                }
+                if (read == NAMES_PER_PAGE) {
+                    return new DocumentNames(names, document.name());
+                }
+            }
+        }
+        return new DocumentNames(names, "");
     }
 
     private static Reply document(Reader reader, ClusterQuery.GetDocument q) throws RefusedException {

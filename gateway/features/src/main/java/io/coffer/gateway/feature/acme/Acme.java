@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.acme;
 
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -15,6 +16,7 @@ import io.coffer.gateway.feature.acme.AcmeCertificate.PendingOrder;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -109,6 +111,11 @@ public final class Acme implements Measured {
                         new DnsHook(settings.dnsHook(), settings.dnsHookTimeout()),
                         parts.clock(),
                         counters));
+    }
+
+    public void reseal(Resealer resealer) throws RefusedException, RequestException {
+        ledger.update(secrets::resealed);
+        resealer.forEachId(ValueNames.ACME_CERTIFICATE, name -> resealer.value(ValueNames.ACME_CERTIFICATE + name));
     }
 
     /** The answer to an open HTTP challenge. Any number of calls costs one read of the metadata a second. */

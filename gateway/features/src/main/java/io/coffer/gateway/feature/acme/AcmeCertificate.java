@@ -41,6 +41,10 @@ public record AcmeCertificate(
             return new PendingOrder(url, key, dns, text, askedMillis);
         }
 
+        PendingOrder withKey(String resealed) {
+            return new PendingOrder(url, resealed, dns, answer, askedMillis);
+        }
+
         PendingOrder askedAt(long millis) {
             return new PendingOrder(url, key, dns, answer, millis);
         }

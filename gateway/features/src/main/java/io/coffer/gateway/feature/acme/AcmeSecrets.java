@@ -7,6 +7,7 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.tls.TlsIdentity;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -59,6 +60,22 @@ final class AcmeSecrets {
         return new KeyPair(
                 keys.generatePublic(new X509EncodedKeySpec(shown)),
                 keys.generatePrivate(new PKCS8EncodedKeySpec(secret)));
+    }
+
+    /** The state with the keys of its account and of its orders sealed with the present version of the cluster key. */
+    AcmeState resealed(AcmeState state) {
+        Resealer resealer = new Resealer(metadata, sealer);
+        AcmeState.Account account = state.account();
+        return state.with(new AcmeState.Account(
+                        account.directory(),
+                        resealer.text(ValueNames.ACME, account.key()),
+                        account.url(),
+                        account.email()))
+                .changeAll(one -> one.order() == null
+                        ? one
+                        : one.with(one.order()
+                                .withKey(resealer.text(
+                                        ValueNames.ACME, one.order().key()))));
     }
 
     static byte[] pem(List<X509Certificate> chain, PrivateKey key) throws GeneralSecurityException {

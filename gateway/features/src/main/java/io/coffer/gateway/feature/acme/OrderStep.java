@@ -282,12 +282,12 @@ final class OrderStep {
     }
 
     private void save(AcmeState.Account changed) throws RefusedException, RequestException {
-        parts.ledger().updateAs(parts.self(), state -> state.with(changed));
+        parts.ledger().updateAs(parts.self(), state -> parts.secrets().resealed(state.with(changed)));
         account = changed;
     }
 
     private void save(UnaryOperator<AcmeCertificate> change) throws RefusedException, RequestException {
-        parts.ledger().updateAs(parts.self(), state -> state.change(name, change));
+        parts.ledger().updateAs(parts.self(), state -> parts.secrets().resealed(state.change(name, change)));
     }
 
     private long now() {

@@ -10,6 +10,7 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import io.coffer.gateway.store.peer.Peers;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ public final class ClusterSettings {
 
     private final Supplier<ClusterMap> map;
     private final Sealer sealer;
+    private final Resealer resealer;
     private final Peers peers;
     private final NamedValue<StoredSettings, RequestException> stored;
     private final SettingsWatch watch;
@@ -54,13 +56,13 @@ public final class ClusterSettings {
             List<SettingsSurvey.SilentNode> silent) {}
 
     /** The stored settings before and after a valid change, and the tests of the sections that it names. */
-    private record Draft(
-            long revision, StoredSettings before, StoredSettings after, Map<String, Component.Probe> probes) {}
+    private record Draft(StoredSettings before, StoredSettings after, Map<String, Component.Probe> probes) {}
 
     /** @param map gives the names of the hosts */
     public ClusterSettings(MetadataService metadata, Supplier<ClusterMap> map, Sealer sealer, Peers peers) {
         this.map = map;
         this.sealer = sealer;
+        this.resealer = new Resealer(metadata, sealer);
         this.peers = peers;
         this.stored = StoredSettings.in(metadata);
         this.watch = new SettingsWatch(metadata, sealer);
@@ -149,9 +151,12 @@ public final class ClusterSettings {
         if (!draft.after().equals(draft.before())) {
             consent.require(differences(draft));
             tests = run(draft.probes());
-            if (!stored.replace(draft.revision(), draft.after())) {
-                throw new RefusedException(Refusal.STALE_EPOCH, "the settings were changed during the test");
-            }
+            stored.update(now -> {
+                if (!now.opened(sealer).equals(draft.before().opened(sealer))) {
+                    throw new RefusedException(Refusal.STALE_EPOCH, "the settings were changed during the test");
+                }
+                return draft.after().resealed(resealer);
+            });
         }
         SettingsSurvey survey = refresh();
         List<SettingsSurvey.SettingsProblem> problems = new ArrayList<>(survey.problems());
@@ -161,6 +166,10 @@ public final class ClusterSettings {
                             host, "its own configuration keeps it from using the cluster's " + component.name())));
         }
         return new SettingsOutcome(differences(draft), tests, problems, survey.silent());
+    }
+
+    public void reseal() throws RefusedException, RequestException {
+        stored.update(now -> now.resealed(resealer));
     }
 
     private Draft draft(SettingsChange change, String author) throws SettingsException, RequestException {
@@ -176,7 +185,7 @@ public final class ClusterSettings {
         }
         probes.keySet()
                 .removeIf(section -> change.paths().stream().noneMatch(path -> SettingKeys.isWithin(path, section)));
-        return new Draft(present.revision(), present.value(), next, probes);
+        return new Draft(present.value(), next, probes);
     }
 
     private List<Component> componentsOf(SettingsChange change) {

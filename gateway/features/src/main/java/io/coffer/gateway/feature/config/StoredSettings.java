@@ -5,6 +5,7 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import io.coffer.gateway.store.tier.LockSettings;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -91,6 +92,20 @@ record StoredSettings(String author, Map<String, Value> values) {
                             .orElseThrow(() -> SettingsException.invalid(
                                     key + " cannot be unsealed with this cluster key: set it again")));
         }
+        return texts;
+    }
+
+    StoredSettings resealed(Resealer resealer) {
+        Map<String, Value> next = new TreeMap<>(values);
+        next.replaceAll((key, value) ->
+                value.sealed() ? new Value(resealer.text(Value.owner(key), value.text()), true) : value);
+        return new StoredSettings(author, next);
+    }
+
+    /** The values in plain text, to compare settings whose secrets may have been sealed again. */
+    Map<String, Optional<String>> opened(Sealer sealer) {
+        Map<String, Optional<String>> texts = new TreeMap<>();
+        values.forEach((key, value) -> texts.put(key, value.open(key, sealer)));
         return texts;
     }
 

@@ -7,6 +7,7 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.tls.TlsIdentity;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -79,6 +80,26 @@ final class DomainDocuments {
     /** Erases a key that the list no longer names. A key that has replaced it in the meantime stays. */
     void eraseCertificate(String domain, long revision) throws RefusedException, RequestException {
         sealedCertificate(domain).replace(revision, ByteBuffer.allocate(0));
+    }
+
+    /** The list follows each new revision, because {@link #eraseCertificate} goes by it. */
+    void reseal(Resealer resealer) throws RefusedException, RequestException {
+        resealer.forEachId(ValueNames.DOMAIN_CERTIFICATE, name -> {
+            NamedValue.Stored<ByteBuffer> before = sealedCertificate(name).read();
+            ByteBuffer after = resealer.bytes(ValueNames.DOMAIN_CERTIFICATE + name, before.value());
+            // A concurrent change has stored a new certificate or none, so it needs no second attempt.
+            if (!after.equals(before.value()) && sealedCertificate(name).replace(before.revision(), after)) {
+                list.update(current -> {
+                    NavigableMap<String, Domain> domains = new TreeMap<>(current);
+                    domains.computeIfPresent(
+                            name,
+                            (_, domain) -> domain.certificateRevision() == before.revision()
+                                    ? domain.withCertificate(before.revision() + 1, domain.certificateEndMillis())
+                                    : domain);
+                    return domains;
+                });
+            }
+        });
     }
 
     private NamedValue<ByteBuffer, RequestException> sealedCertificate(String domain) {

@@ -8,6 +8,7 @@ import io.coffer.gateway.core.host.HostMatch;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.feature.domain.DomainException.Reason;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -92,6 +93,10 @@ public final class Domains {
             domains.remove(name);
             return removed;
         }));
+    }
+
+    public void reseal(Resealer resealer) throws RefusedException, RequestException {
+        documents.reseal(resealer);
     }
 
     private Domain stored(Domain domain, DomainCertificate certificate)

@@ -75,7 +75,7 @@ record LinkKey(String secret, Lineage setter, boolean member) {
                 key.path("secret").asString(), setter, key.path("member").asBoolean());
     }
 
-    private static String sealedFor(AccountId account) {
+    static String sealedFor(AccountId account) {
         return "swift-link-key/" + account.value();
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.swift;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
@@ -7,6 +8,7 @@ import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -120,6 +122,12 @@ record Metadata(String name, Map<String, String> values, Map<String, String> key
         });
         requireFitting(nextValues);
         return new Metadata(name, nextValues, nextKeys);
+    }
+
+    Metadata resealed(AccountId account, Resealer resealer) {
+        Map<String, String> next = new HashMap<>(keys);
+        next.replaceAll((_, key) -> resealer.text(LinkKey.sealedFor(account), key));
+        return new Metadata(name, values, next);
     }
 
     /** The keys that this cluster has sealed for the account. */

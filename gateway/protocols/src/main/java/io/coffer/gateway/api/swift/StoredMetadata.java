@@ -10,6 +10,7 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
@@ -29,7 +30,7 @@ final class StoredMetadata {
     }
 
     Metadata of(Account account) throws RequestException {
-        return value(account).read().value();
+        return value(account.id()).read().value();
     }
 
     /** As it was at most a second ago. */
@@ -39,7 +40,7 @@ final class StoredMetadata {
 
     void change(Account account, Change change) throws RequestException {
         try {
-            value(account).<RequestException>update(change::of);
+            value(account.id()).<RequestException>update(change::of);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         } finally {
@@ -47,10 +48,10 @@ final class StoredMetadata {
         }
     }
 
-    private NamedValue<Metadata, RequestException> value(Account account) {
+    private NamedValue<Metadata, RequestException> value(AccountId account) {
         return new NamedValue<>(
                 parts.metadata(),
-                ValueNames.ACCOUNT_SWIFT + account.id().value(),
+                ValueNames.ACCOUNT_SWIFT + account.value(),
                 Metadata.EMPTY,
                 Metadata::decode,
                 StoredMetadata::bytes);
@@ -65,6 +66,17 @@ final class StoredMetadata {
         parts.bucketService().change(bucket, DocumentKind.SWIFT, before -> {
             Metadata after = change.of(Metadata.decode(before));
             return after.equals(Metadata.EMPTY) ? null : bytes(after);
+        });
+    }
+
+    void reseal(Resealer resealer) throws RefusedException, RequestException {
+        resealer.forEachId(
+                ValueNames.ACCOUNT_SWIFT,
+                id -> value(new AccountId(id)).update(stored -> stored.resealed(new AccountId(id), resealer)));
+        parts.bucketService().resealAll(DocumentKind.SWIFT, (bucket, document) -> {
+            Metadata before = Metadata.decode(document);
+            Metadata after = before.resealed(bucket.owner(), resealer);
+            return after.equals(before) ? document : bytes(after);
         });
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.swift;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -12,6 +13,7 @@ import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -219,6 +221,10 @@ public final class SwiftService implements ExchangeHandler, Measured {
 
     private static RequestException notAllowed(String methods) {
         return new RequestException(RequestError.METHOD_NOT_ALLOWED).withHeader("Allow", methods);
+    }
+
+    public void resealLinkKeys(Resealer resealer) throws RefusedException, RequestException {
+        new StoredMetadata(parts).reseal(resealer);
     }
 
     @Override

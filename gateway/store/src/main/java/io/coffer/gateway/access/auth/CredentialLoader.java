@@ -15,6 +15,7 @@ import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.rights.Holders;
 import io.coffer.gateway.access.share.Computation;
 import io.coffer.gateway.access.share.Party;
@@ -142,7 +143,7 @@ final class CredentialLoader {
                                 key.user(),
                                 user == null ? 0 : user.sessionEpoch(),
                                 key.accessKey(),
-                                mark(secret))));
+                                Sealer.markOf(secret))));
         String barred = !key.enabled()
                 ? "is disabled"
                 : user != null && !user.enabled() ? "belongs to a user who is disabled" : "";
@@ -250,17 +251,12 @@ final class CredentialLoader {
         if (!key.enabled() || !key.user().equals(lineage.entity())) {
             return 0;
         }
-        if (mark(key.sealedSecret()) == lineage.secretMark()) {
+        if (Sealer.markOf(key.sealedSecret()) == lineage.secretMark()) {
             return expires;
         }
-        return mark(key.rotation().previousSealedSecret()) == lineage.secretMark()
+        return Sealer.markOf(key.rotation().previousSealedSecret()) == lineage.secretMark()
                 ? Math.min(expires, key.rotation().previousUntilMillis())
                 : 0;
-    }
-
-    /** The end of a sealed secret is its authentication tag, which differs for every sealing and says nothing of the secret. */
-    private static long mark(ByteBuffer sealed) {
-        return sealed.remaining() < Long.BYTES ? 0 : sealed.duplicate().getLong(sealed.limit() - Long.BYTES);
     }
 
     private static Standing standing(Standing.Kind kind, OperatorRole role, Lineage lineage) {

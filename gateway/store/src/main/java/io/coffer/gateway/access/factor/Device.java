@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.factor;
 
+import io.coffer.gateway.store.metadata.Resealer;
 import java.time.Duration;
 import java.util.List;
 
@@ -38,6 +39,10 @@ public record Device(String serial, String id, String sealedSeed, long enabledMi
 
     private Device with(Use next) {
         return new Device(serial, id, sealedSeed, enabledMillis, recovery, next);
+    }
+
+    Device resealed(Resealer resealer) {
+        return new Device(serial, id, resealer.text(serial, sealedSeed), enabledMillis, recovery, use);
     }
 
     public Device enabledAt(long millis) {

@@ -9,6 +9,7 @@ import io.coffer.gateway.access.safeguard.JsonValue;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -137,7 +138,9 @@ public final class Devices {
                     ? none
                     : none.with(
                             Slot.ACTIVE,
-                            now != null && now.id().equals(after.id()) ? now.withRecovery(after.recovery()) : after);
+                            now != null && now.id().equals(after.id())
+                                    ? now.withRecovery(after.recovery())
+                                    : after.resealed(new Resealer(metadata, sealer)));
         });
     }
 
@@ -149,6 +152,16 @@ public final class Devices {
             }
             return (idOf(before).equals(after.id()) ? held : new Held(new TreeMap<>())).with(Slot.ACTIVE, after);
         });
+    }
+
+    public void reseal(Resealer resealer) throws RequestException {
+        resealer.forEachId(
+                ValueNames.SECOND_FACTOR,
+                holder -> value(holder).update(held -> {
+                    SortedMap<Slot, Device> next = new TreeMap<>(held.devices);
+                    next.replaceAll((_, device) -> device.resealed(resealer));
+                    return new Held(next);
+                }));
     }
 
     public static String idOf(@Nullable Device device) {

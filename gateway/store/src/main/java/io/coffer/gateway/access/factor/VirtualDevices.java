@@ -6,6 +6,7 @@ import io.coffer.gateway.access.safeguard.JsonValue;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -66,21 +67,33 @@ public record VirtualDevices(MetadataService metadata, Devices devices) {
     }
 
     public void assign(AccountId account, Entry entry, String holder) throws RequestException {
-        replace(account, entry, new Entry(entry.device, holder));
+        replace(account, entry, holder);
     }
 
     public void delete(AccountId account, String serial) throws RequestException {
         replace(account, requireUnassigned(account, serial, RequestError.DELETE_CONFLICT), null);
     }
 
-    private void replace(AccountId account, Entry before, @Nullable Entry after) throws RequestException {
+    public void reseal(Resealer resealer) throws RequestException {
+        resealer.forEachId(
+                ValueNames.VIRTUAL_DEVICES,
+                account -> value(new AccountId(account)).update(stored -> {
+                    SortedMap<String, Entry> next = new TreeMap<>(stored.bySerial);
+                    next.replaceAll((_, entry) -> new Entry(entry.device.resealed(resealer), entry.holder));
+                    return new Stored(next);
+                }));
+    }
+
+    /** @param holder null to delete the device */
+    private void replace(AccountId account, Entry before, @Nullable String holder) throws RequestException {
         value(account).update(stored -> {
             SortedMap<String, Entry> next = new TreeMap<>(stored.bySerial);
-            if (!next.remove(before.device.serial(), before)) {
+            Entry now = next.remove(before.device.serial());
+            if (now == null || !now.device.id().equals(before.device.id()) || !now.holder.equals(before.holder)) {
                 throw new RequestException(RequestError.CONCURRENT_MODIFICATION);
             }
-            if (after != null) {
-                next.put(before.device.serial(), after);
+            if (holder != null) {
+                next.put(before.device.serial(), new Entry(now.device, holder));
             }
             return new Stored(next);
         });

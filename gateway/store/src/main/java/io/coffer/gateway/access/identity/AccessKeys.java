@@ -2,6 +2,7 @@ package io.coffer.gateway.access.identity;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.IdentityCommand;
@@ -18,6 +19,8 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -202,6 +205,32 @@ public final class AccessKeys {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the secret of access key " + key.accessKey() + " does not open", e);
         }
+    }
+
+    /** Seals the secrets of all keys again. Their sessions go on. */
+    public void reseal(Resealer resealer) throws RequestException {
+        Pages.forEach(after -> list(null, null, after, IdentityQuery.MAX_PAGE), listed -> {
+            if (!resealed(listed.key(), resealer).equals(listed.key())) {
+                store.add(() -> reseal(listed.key().accessKey(), resealer));
+            }
+        });
+    }
+
+    private Reply reseal(String accessKey, Resealer resealer) throws RefusedException, RequestException {
+        for (AccessKey stored : store.ask(new IdentityQuery.GetKey(accessKey)).keys()) {
+            store.tell(new IdentityCommand.ReplaceAccessKey(stored, resealed(stored, resealer), 0, 0));
+        }
+        return Reply.DONE;
+    }
+
+    private static AccessKey resealed(AccessKey key, Resealer resealer) {
+        AccessKey.Rotation last = key.rotation();
+        return key.withSecret(
+                resealer.withMark(key.accessKey(), key.sealedSecret()),
+                new AccessKey.Rotation(
+                        last.millis(),
+                        resealer.withMark(key.accessKey(), last.previousSealedSecret()),
+                        last.previousUntilMillis()));
     }
 
     private AccessKey replace(Caller caller, @Nullable AccessKey before, AccessKey after)

@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.EntitiesReply;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.EntityInfo;
@@ -23,6 +24,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.store.metadata.Page;
+import io.coffer.gateway.store.metadata.Pages;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -226,6 +228,35 @@ public final class Entities {
             User before = current(user);
             return put(Caller.GATEWAY, before, change.of(before));
         });
+    }
+
+    /** Passes the users of all accounts. A user or an account that is deleted meanwhile is no failure. */
+    void forEachUser(Pages.Action<User, RequestException> action) throws RequestException {
+        Pages.forEach(
+                after -> Page.byName(
+                        store.ask(new IdentityQuery.PageAccounts("", after, IdentityQuery.MAX_PAGE))
+                                .accounts(),
+                        IdentityQuery.MAX_PAGE,
+                        Account::name),
+                unlessGone((Account account) -> Pages.forEach(
+                        after -> {
+                            EntitiesReply page = store.ask(new IdentityQuery.ListEntities(
+                                    account.id(), EntityKind.USER, "", after, IdentityQuery.MAX_PAGE));
+                            return new Page<>(page.entities(), page.next());
+                        },
+                        unlessGone((Entity user) -> action.accept((User) user)))));
+    }
+
+    private static <T> Pages.Action<T, RequestException> unlessGone(Pages.Action<T, RequestException> action) {
+        return item -> {
+            try {
+                action.accept(item);
+            } catch (RequestException e) {
+                if (e.error() != RequestError.NO_SUCH_ENTITY) {
+                    throw e;
+                }
+            }
+        };
     }
 
     private <E extends Entity> E put(Caller caller, @Nullable E before, E after)

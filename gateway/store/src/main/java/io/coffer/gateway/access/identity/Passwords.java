@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.identity;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.OperatorRole;
@@ -191,19 +192,24 @@ public final class Passwords {
                 stored -> stored));
     }
 
-    /** Seals the hash that an earlier release has stored for a user. Its sessions go on. */
-    void seal(User user) throws RequestException {
-        Password known = user.password();
-        if (known != null && !secrets.seal(known).equals(known)) {
-            entities.note(
-                    user,
-                    stored ->
-                            stored.password() == null ? stored : stored.withPassword(secrets.seal(stored.password())));
-        }
-    }
-
-    void sealOfRoot(AccountId account) throws RequestException {
-        roots.change(account, stored -> stored.isEmpty() ? stored : Optional.of(secrets.seal(stored.get())));
+    /** Seals all hashes that are plain text, or sealed with a former version of the cluster key. The sessions go on. */
+    public void sealAll() throws RequestException {
+        secrets.resealer()
+                .forEachId(
+                        ValueNames.ACCOUNT_ROOT_PASSWORD,
+                        id -> roots.change(
+                                new AccountId(id),
+                                stored -> stored.isEmpty() ? stored : Optional.of(secrets.seal(stored.get()))));
+        entities.forEachUser(user -> {
+            Password known = user.password();
+            if (known != null && !secrets.seal(known).equals(known)) {
+                entities.note(
+                        user,
+                        stored -> stored.password() == null
+                                ? stored
+                                : stored.withPassword(secrets.seal(stored.password())));
+            }
+        });
     }
 
     /** Changes the stored password by compare-and-set, and returns the record that holds it. */

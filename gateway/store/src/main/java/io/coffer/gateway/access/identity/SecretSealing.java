@@ -3,15 +3,7 @@ package io.coffer.gateway.access.identity;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
-import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.identity.EntitiesReply;
-import io.coffer.common.metadata.identity.EntityKind;
-import io.coffer.common.metadata.identity.IdentityQuery;
-import io.coffer.common.metadata.identity.User;
-import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Page;
-import io.coffer.gateway.store.metadata.Pages;
 import java.time.Duration;
 
 /** Seals the secrets that earlier releases stored as text, as soon as the upgrade is finished. Used by the thread of its job. */
@@ -22,7 +14,7 @@ public final class SecretSealing {
     private static final Duration AFTERWARDS = Duration.ofDays(1);
 
     private final MetadataService metadata;
-    private final IdentityStore store;
+
     private final Passwords passwords;
     private final Job.Pass hooks;
     private volatile boolean done;
@@ -30,7 +22,7 @@ public final class SecretSealing {
     /** @param hooks seals the purge hooks */
     public SecretSealing(MetadataService metadata, Identities identities, Job.Pass hooks) {
         this.metadata = metadata;
-        this.store = new IdentityStore(metadata, identities.credentials());
+
         this.passwords = identities.passwords();
         this.hooks = hooks;
     }
@@ -42,28 +34,9 @@ public final class SecretSealing {
 
     void pass() throws Exception {
         if (metadata.hasReached(KnownVersions.RELEASE_0_6)) {
-            Pages.forEach(this::accounts, this::sealPasswords);
+            passwords.sealAll();
             hooks.run();
             done = true;
         }
-    }
-
-    private Page<Account> accounts(String after) throws RequestException {
-        return Page.byName(
-                store.ask(new IdentityQuery.PageAccounts("", after, IdentityQuery.MAX_PAGE))
-                        .accounts(),
-                IdentityQuery.MAX_PAGE,
-                Account::name);
-    }
-
-    private void sealPasswords(Account account) throws RequestException {
-        passwords.sealOfRoot(account.id());
-        Pages.forEach(
-                after -> {
-                    EntitiesReply page = store.ask(new IdentityQuery.ListEntities(
-                            account.id(), EntityKind.USER, "", after, IdentityQuery.MAX_PAGE));
-                    return new Page<>(page.entities(), page.next());
-                },
-                user -> passwords.seal((User) user));
     }
 }

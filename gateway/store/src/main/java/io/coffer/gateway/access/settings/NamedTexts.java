@@ -49,9 +49,13 @@ final class NamedTexts {
         }
     }
 
-    /** Seals the secret in a text that an earlier release has stored. */
+    /** Seals the secret in a text, unless it is sealed with the present version of the cluster key. */
     void seal(String name) throws RefusedException, RequestException {
         NamedValue.ofText(metadata, name).update(secrets::sealLayer);
+    }
+
+    void sealAll(String prefix) throws RefusedException, RequestException {
+        secrets.resealer().forEachId(prefix, id -> seal(prefix + id));
     }
 
     static String text(ByteBuffer bytes) {

@@ -55,7 +55,7 @@ public final class Profiles implements SwitchSource {
         this.clock = clock;
     }
 
-    /** Seals the addresses of purge hooks that earlier releases have stored. */
+    /** Seals the addresses of purge hooks that are plain text, or sealed with a former version of the cluster key. */
     public void sealHooks() throws RefusedException, RequestException {
         stored.sealHooks();
     }

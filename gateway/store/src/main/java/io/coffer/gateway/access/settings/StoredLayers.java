@@ -19,7 +19,6 @@ import io.coffer.gateway.core.xml.OwnershipControls;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,21 +113,8 @@ final class StoredLayers {
     /** Seals the purge hooks in all layers that can have one. */
     void sealHooks() throws RefusedException, RequestException {
         texts.seal(CLUSTER);
-        for (Map.Entry<String, Catalog.Entry> profile : catalog().entries().entrySet()) {
-            for (int version = 1; version <= profile.getValue().version(); version++) {
-                texts.seal(nameOfProfile(profile.getKey(), version));
-            }
-        }
-        List<Tenant> tenants;
-        String after = "";
-        while (!(tenants = metadata.query(new IdentityQuery.ListTenants(after, IdentityQuery.MAX_PAGE))
-                        .tenants())
-                .isEmpty()) {
-            for (Tenant tenant : tenants) {
-                texts.seal(nameOf(tenant));
-            }
-            after = tenants.getLast().name();
-        }
+        texts.sealAll(ValueNames.PROFILE);
+        texts.sealAll(ValueNames.TENANT_SWITCHES);
     }
 
     /** Raises the catalog's revision. If somebody else raises it meanwhile, that does as well. */

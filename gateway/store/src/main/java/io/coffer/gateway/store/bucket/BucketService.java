@@ -40,6 +40,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -319,6 +320,43 @@ public final class BucketService {
                 .bucket();
         buckets.put(changed);
         return changed;
+    }
+
+    /**
+     * Replaces the documents of a kind in all buckets, also in deleted ones that may return. That counts as no change of a setting.
+     *
+     * @param reseal returns a document with its secrets sealed again, or an equal one if it needs nothing
+     */
+    public void resealAll(DocumentKind kind, BiFunction<Bucket, ByteBuffer, ByteBuffer> reseal)
+            throws RefusedException, RequestException {
+        Pages.forEach(
+                after -> {
+                    BucketsReply page = listWithDeleted(null, "", after, Query.MAX_PAGE);
+                    return new Page<>(page.buckets(), page.next());
+                },
+                bucket -> {
+                    if (bucket.settings().revisionOf(kind) != 0) {
+                        reseal(bucket, kind, reseal);
+                    }
+                });
+    }
+
+    private void reseal(Bucket bucket, DocumentKind kind, BiFunction<Bucket, ByteBuffer, ByteBuffer> reseal)
+            throws RefusedException, RequestException {
+        try {
+            metadata.compareAndSet(() -> {
+                BucketDocumentReply before = metadata.query(new BucketQuery.GetBucketDocument(bucket.id(), kind));
+                ByteBuffer after = reseal.apply(bucket, before.content());
+                return after.equals(before.content())
+                        ? before
+                        : metadata.submit(
+                                new BucketCommand.SetBucketDocument(bucket.id(), kind, after, before.revision(), true));
+            });
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_BUCKET && e.refusal() != Refusal.NO_SUCH_DOCUMENT) {
+                throw e;
+            }
+        }
     }
 
     /** The tenant in which the bucket's owner looks names up; empty for none. */

@@ -1,6 +1,8 @@
 package io.coffer.gateway.store.metadata;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
@@ -20,8 +22,20 @@ public record Resealer(MetadataService metadata, Sealer sealer) {
 
     /** @param of the text that the secret is sealed for */
     public ByteBuffer bytes(String of, ByteBuffer sealed) {
+        return bytes(of, sealed, false);
+    }
+
+    /** The same for the secret of an access key, which sessions and Swift's link keys know by its {@linkplain Sealer#markOf mark}. */
+    public ByteBuffer withMark(String of, ByteBuffer sealed) {
+        return bytes(of, sealed, true);
+    }
+
+    private ByteBuffer bytes(String of, ByteBuffer sealed, boolean keepsMark) {
+        if (!sealed.hasRemaining()) {
+            return sealed;
+        }
         try {
-            return sealed.hasRemaining() ? sealer.reseal(of, sealed).orElse(sealed) : sealed;
+            return (keepsMark ? sealer.resealWithMark(of, sealed) : sealer.reseal(of, sealed)).orElse(sealed);
         } catch (GeneralSecurityException _) {
             logSkipped(of);
             return sealed;
@@ -48,6 +62,17 @@ public record Resealer(MetadataService metadata, Sealer sealer) {
     /** Replaces a named value that is one secret, sealed for the value's name. */
     public void value(String name) throws RefusedException, RequestException {
         NamedValue.ofBytes(metadata, name).update(stored -> bytes(name, stored));
+    }
+
+    /** Passes the rest of each name with a prefix. It also finds the values whose owners are gone. */
+    public <X extends Exception> void forEachId(String prefix, Pages.Action<String, X> action)
+            throws X, RequestException {
+        Pages.forEach(
+                after -> {
+                    DocumentNames page = metadata.read(new ClusterQuery.ListDocuments(prefix, after));
+                    return new Page<>(page.names(), page.next());
+                },
+                (String name) -> action.accept(name.substring(prefix.length())));
     }
 
     private static void logSkipped(String of) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Seals the secrets that releases before 0.6.0 stored as text: the hashes of passwords, and the address of a purge hook. Below cluster version 9
- * they stay as they are. See {@code docs/internals/formats/sealed-secret.md}. Thread-safe.
+ * they stay as they are. One that a former version of the cluster key has sealed is sealed again. See {@code docs/internals/formats/sealed-secret.md}. Thread-safe.
  */
 public record StoredSecrets(MetadataService metadata, Sealer sealer) {
     private static final String PREFIX = "sealed:";
@@ -22,6 +22,10 @@ public record StoredSecrets(MetadataService metadata, Sealer sealer) {
     private static final String HOOK = "purge hook";
     private static final Pattern HOOK_VALUE =
             Pattern.compile("(?md)(?<=^" + Pattern.quote(Switch.PURGE_HOOK.name()) + "=).+");
+
+    public Resealer resealer() {
+        return new Resealer(metadata, sealer);
+    }
 
     /** A password as it is stored. */
     public Password seal(Password password) throws RequestException {
@@ -49,7 +53,10 @@ public record StoredSecrets(MetadataService metadata, Sealer sealer) {
     }
 
     private String seal(String purpose, String text) throws RequestException {
-        if (text.startsWith(PREFIX) || !metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+        if (text.startsWith(PREFIX)) {
+            return PREFIX + resealer().text(purpose, text.substring(PREFIX.length()));
+        }
+        if (!metadata.hasReached(KnownVersions.RELEASE_0_6)) {
             return text;
         }
         ByteBuffer sealed = sealer.seal(purpose, text.getBytes(StandardCharsets.UTF_8));

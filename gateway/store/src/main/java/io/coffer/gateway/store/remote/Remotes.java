@@ -33,6 +33,7 @@ public final class Remotes implements AutoCloseable {
     private static final Duration CACHED_FOR = Duration.ofSeconds(2);
 
     private final Sealer sealer;
+    private final Resealer resealer;
     private final OutboundGuard guard;
     private final NamedValue<List<Remote>, RequestException> stored;
     private final Map<String, RemoteClient> clients = new ConcurrentHashMap<>();
@@ -43,6 +44,7 @@ public final class Remotes implements AutoCloseable {
 
     public Remotes(MetadataService metadata, Sealer sealer, OutboundGuard guard) {
         this.sealer = sealer;
+        this.resealer = new Resealer(metadata, sealer);
         this.guard = guard;
         stored = new NamedValue<>(metadata, ValueNames.REMOTES, List.of(), Remotes::decode, Remotes::encode);
         claims = new RemoteClaims(metadata, this);
@@ -111,7 +113,7 @@ public final class Remotes implements AutoCloseable {
     /** Adds or replaces a remote that {@link #sealed} has returned. */
     public void put(Remote remote) throws RefusedException, RequestException {
         stored.update(remotes -> {
-            List<Remote> next = Stream.concat(without(remotes, remote.name()).stream(), Stream.of(remote))
+            List<Remote> next = Stream.concat(without(remotes, remote.name()).stream(), Stream.of(resealed(remote)))
                     .sorted(Comparator.comparing(Remote::name))
                     .toList();
             if (next.size() > MAX_REMOTES) {
@@ -127,10 +129,12 @@ public final class Remotes implements AutoCloseable {
         cached = null;
     }
 
-    public void reseal(Resealer resealer) throws RefusedException, RequestException {
-        stored.update(remotes -> remotes.stream()
-                .map(remote -> remote.withSealed(resealer.text(sealedFor(remote), remote.sealed())))
-                .toList());
+    public void reseal() throws RefusedException, RequestException {
+        stored.update(remotes -> remotes.stream().map(this::resealed).toList());
+    }
+
+    private Remote resealed(Remote remote) {
+        return remote.withSealed(resealer.text(sealedFor(remote), remote.sealed()));
     }
 
     private static List<Remote> without(List<Remote> remotes, String name) {

@@ -1,12 +1,15 @@
 package io.coffer.gateway.feature.delivery.link;
 
 import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -84,6 +87,10 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
             LOG.error("the delivery links of bucket {} cannot be read: {}", bucket.value(), e.getMessage());
             throw new RequestException(RequestError.INTERNAL_ERROR);
         }
+    }
+
+    public static void resealAll(BucketService buckets, Resealer resealer) throws RefusedException, RequestException {
+        buckets.resealAll(DocumentKind.DELIVERY, (bucket, book) -> resealer.bytes(sealedFor(bucket.id()), book));
     }
 
     private static String sealedFor(BucketId bucket) {

@@ -59,4 +59,9 @@ public record EventTarget(
     public boolean isOpenTo(String account) {
         return id.account().equals(account) || accounts.contains(account) || accounts.contains(EVERYONE);
     }
+
+    EventTarget withSealed(String now) {
+        return new EventTarget(
+                id, kind, url, format, accounts, now, setsAside, warning, timeoutMillis, certificateExpiresMillis);
+    }
 }

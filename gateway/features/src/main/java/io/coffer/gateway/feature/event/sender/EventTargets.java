@@ -6,6 +6,8 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Pages;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -150,6 +152,15 @@ public final class EventTargets {
                 .update(targets -> targets.stream()
                         .map(one -> one.sealed().equals(target.sealed()) ? one.withWarning(warning) : one)
                         .toList());
+    }
+
+    public void reseal(Resealer resealer) throws RefusedException, RequestException {
+        Pages.Action<String, RefusedException> ofOwner = account -> value(account)
+                .update(targets -> targets.stream()
+                        .map(one -> one.withSealed(resealer.text(one.id().consumer(), one.sealed())))
+                        .toList());
+        ofOwner.accept("");
+        resealer.forEachId(ValueNames.ACCOUNT_EVENT_TARGETS, ofOwner);
     }
 
     TargetSecrets secretsOf(EventTarget target) throws IOException {

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -28,6 +29,14 @@ record Pairing(
         long startRevision) {
     static NamedValue<Optional<Pairing>, RequestException> stored(MetadataService metadata) {
         return new NamedValue<>(metadata, ValueNames.PAIR, Optional.empty(), Pairing::decode, Pairing::encode);
+    }
+
+    /** The write of a resealed salt raises the revision, which must not count towards the leap of a restore. */
+    Pairing resealed(Resealer resealer) {
+        String salt = resealer.text(ValueNames.PAIR, sealedSalt);
+        return salt.equals(sealedSalt)
+                ? this
+                : new Pairing(id, peer, preferred, accessKey, salt, sinceMillis, startRevision + 1);
     }
 
     static Optional<Pairing> decode(ByteBuffer bytes) {

@@ -20,6 +20,7 @@ import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.bucket.LockBounds;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Resealer;
 import io.coffer.gateway.store.metadata.WorkAssignment;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -129,6 +130,10 @@ public final class Pairs implements Measured {
     @Override
     public MetricSet metrics() {
         return metrics;
+    }
+
+    public void reseal(Resealer resealer) throws RefusedException, RequestException {
+        Pairing.stored(parts.metadata()).update(known -> known.map(pairing -> pairing.resealed(resealer)));
     }
 
     public PairAnswers answers() {
