@@ -60,6 +60,7 @@ export const de: typeof en = {
     CHANGE_OPERATOR: "Rolle oder Rechte eines Betreibers ändern",
     CHANGE_CREDENTIALS: "Zugangsdaten eines Betreibers ändern",
     CHANGE_BACKUP_TARGET: "Backup-Ziel ändern oder vergessen",
+    RENEW_SECRETS: "Geheimnisse des Speichers erneuern",
     PAUSE_DEVICE: "Gerät durch falsche Codes pausieren",
     CHANGE_SAFEGUARDS: "Schutzvorkehrungen ändern",
   },

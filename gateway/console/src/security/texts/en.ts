@@ -58,6 +58,7 @@ export const en = {
     CHANGE_OPERATOR: "Change the role or the permissions of an operator",
     CHANGE_CREDENTIALS: "Change the credentials of an operator",
     CHANGE_BACKUP_TARGET: "Change or forget a backup target",
+    RENEW_SECRETS: "Renew the secrets of the store",
     PAUSE_DEVICE: "Pause a device with wrong codes",
     CHANGE_SAFEGUARDS: "Change the safeguards",
   },

@@ -59,6 +59,7 @@ export const ko: typeof en = {
     CHANGE_OPERATOR: "운영자의 역할 또는 권한 변경",
     CHANGE_CREDENTIALS: "운영자의 자격 증명 변경",
     CHANGE_BACKUP_TARGET: "백업 대상 변경 또는 등록 해제",
+    RENEW_SECRETS: "스토리지의 비밀 정보 갱신",
     PAUSE_DEVICE: "잘못된 코드로 기기 일시 중지",
     CHANGE_SAFEGUARDS: "안전장치 변경",
   },

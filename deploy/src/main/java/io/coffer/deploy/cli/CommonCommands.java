@@ -42,6 +42,7 @@ public final class CommonCommands {
               harden             Protect the store against a stolen key, step by step.
             After an attack or a mistake:
               undo-attack        Disable the stolen keys, roll back, and make new keys.
+              secrets renew      Replace all secrets after a break-in on a host.
               key disable        Stop one key.
               bucket timeline    Check when the losses began.
               bucket rollback    Return one bucket to an earlier moment.

@@ -34,6 +34,7 @@ import io.coffer.gateway.api.admin.remote.DestinationRoutes;
 import io.coffer.gateway.api.admin.remote.RemoteRoutes;
 import io.coffer.gateway.api.admin.remote.ReplicationRoutes;
 import io.coffer.gateway.api.admin.remote.ResidencyRoutes;
+import io.coffer.gateway.api.admin.renewal.RenewalRoutes;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
@@ -138,6 +139,12 @@ final class AdminRoutes {
         routes.addAll(new RecoveryKeyRoutes(
                         admin,
                         features.diskBackups,
+                        () -> parts.authority().get().isPresent())
+                .routes());
+        routes.addAll(new RenewalRoutes(
+                        admin,
+                        parts.renewals(),
+                        parts.local().id(),
                         () -> parts.authority().get().isPresent())
                 .routes());
         routes.addAll(SplitRoutes.of(admin, reach));

@@ -69,6 +69,7 @@ import io.coffer.deploy.cli.admin.safeguard.ApprovalCommand;
 import io.coffer.deploy.cli.admin.safeguard.HardenCommand;
 import io.coffer.deploy.cli.admin.safeguard.SafeguardsCommand;
 import io.coffer.deploy.cli.admin.safeguard.SecondFactorCommand;
+import io.coffer.deploy.cli.admin.secrets.SecretsCommand;
 import io.coffer.deploy.cli.admin.shared.BackupHost;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.usage.PriceCommand;
@@ -169,6 +170,7 @@ public final class AdminCommand extends Invocation implements Callable<Integer> 
                     "Guard against stolen keys",
                     HardenCommand.class,
                     UndoAttackCommand.class,
+                    SecretsCommand.class,
                     SecondFactorCommand.class,
                     SafeguardsCommand.class,
                     ApprovalCommand.class),

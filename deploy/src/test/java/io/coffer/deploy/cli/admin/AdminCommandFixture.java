@@ -35,10 +35,15 @@ public abstract class AdminCommandFixture {
     private static final Account ROOT =
             new Account(new AccountId("000000000001"), "f".repeat(64), "root", "", true, true, 0);
 
+    /** The secrets of the keys that work. That of ROOT serves for all keys that are not listed. */
+    protected final Map<String, String> secrets = new HashMap<>(Map.of("ROOT", "the-secret"));
+
+    protected Runnable afterRefusal = () -> {};
     private final Authenticator authenticator = new Authenticator(
             AuthSettings.DEFAULT.withServices(List.of(AdminService.SIGNING_SERVICES.getFirst())),
-            key -> Optional.of(new Credential(
-                    new Identity.Signed(ROOT, key), Secret.of("the-secret"), "", 0, Long.MAX_VALUE, null)));
+            key -> Optional.ofNullable(secrets.getOrDefault(key, secrets.get("ROOT")))
+                    .map(secret -> new Credential(
+                            new Identity.Signed(ROOT, key), Secret.of(secret), "", 0, Long.MAX_VALUE, null)));
     protected final List<String> requests = new ArrayList<>();
     protected final Map<String, String> answers = new HashMap<>();
 
@@ -97,6 +102,7 @@ public abstract class AdminCommandFixture {
                 status = 204;
             }
         } catch (RequestException e) {
+            afterRefusal.run();
             status = 403;
             answer = "{\"error\":{\"code\":\"x\",\"message\":\"" + e.getMessage() + "\"}}";
         }

@@ -120,6 +120,16 @@ public final class AdminClient implements AutoCloseable {
                 call(method, path, parameters, JSON.writeValueAsBytes(document)), JSON.missingNode());
     }
 
+    /** An answer as the record of its route. */
+    public <T extends Record> T read(Class<T> type, JsonNode answer) throws AdminFailure {
+        try {
+            return JSON.treeToValue(answer, type);
+        } catch (JacksonException e) {
+            throw new AdminFailure(
+                    "this command cannot read the answer of " + server + ": use the command of the store's release");
+        }
+    }
+
     /** All items of a list. */
     public ArrayNode list(Map<String, String> parameters, String... path) throws AdminFailure {
         ArrayNode all = JSON.createArrayNode();

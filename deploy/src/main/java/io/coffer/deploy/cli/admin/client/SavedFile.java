@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
-/** A new file for a download. It gets its name only when it is whole, and never takes the place of another file. */
+/** A new file for a download. It gets its name only when it is whole, is then durable, and never takes the place of another file. */
 public record SavedFile(File file) {
     private static final int BUFFER_BYTES = 1 << 20;
 
@@ -36,6 +36,7 @@ public record SavedFile(File file) {
                 out.sync();
             }
             directory.rename(partial, target.getName());
+            directory.syncDirectory("");
         } finally {
             directory.deleteRecursively(partial);
         }

@@ -69,6 +69,12 @@ public abstract class Invocation {
         return key.with(sessions(key));
     }
 
+    /** Signs all further calls with this key instead of the caller's. */
+    public void signWith(StoreClient.Target key) {
+        connection.follow(connection, key);
+        sessions = null;
+    }
+
     public CodeSessions sessions() throws AdminFailure {
         return sessions(connection.ownKey(AdminClient.REGION));
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A request in memory that keeps its answer, and holds the pipeline to the contract of {@link Exchange}. */
 public class FakeExchange implements Exchange {
+    private ClientInfo peer = new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
     private final RequestHead head;
     private final byte[] content;
     private boolean clientIsGone;
@@ -67,9 +68,13 @@ public class FakeExchange implements Exchange {
         return head;
     }
 
+    public void from(ClientInfo client) {
+        peer = client;
+    }
+
     @Override
     public ClientInfo peer() {
-        return new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
+        return peer;
     }
 
     @Override

@@ -40,6 +40,7 @@ import io.coffer.gateway.api.s3.S3Settings;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.FileSink;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.FakeExchange;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
@@ -105,6 +106,7 @@ abstract class AdminFixture {
     boolean copied = true;
     String scraped = "coffer_up 1\n";
     Optional<X509Certificate> authority = Optional.empty();
+    RenewalDesk desk = RenewalDesk.NONE;
     final List<AuditEvent> events = new ArrayList<>();
     final CrashableFileSystem auditDisk = new CrashableFileSystem();
     final FileSink auditFiles = new FileSink(auditDisk, 1 << 20, 2);
@@ -146,7 +148,7 @@ abstract class AdminFixture {
                     () -> scraped,
                     () -> ClusterMap.EMPTY,
                     () -> authority,
-                    RenewalDesk.NONE,
+                    members -> this.desk.prepare(members),
                     clock,
                     () -> random,
                     new SecureRandom()));
@@ -179,6 +181,10 @@ abstract class AdminFixture {
     String cookie = "";
 
     boolean bodiesComeLate;
+
+    /** The sender of signed requests; null for one on this host. */
+    @Nullable
+    ClientInfo client;
 
     @BeforeEach
     void makeRoot() throws Exception {
@@ -255,6 +261,9 @@ abstract class AdminFixture {
                 .sign(request, RequestSigner.UNSIGNED_PAYLOAD, now)
                 .headers();
         FakeExchange exchange = new FakeExchange(method, target, headers, body.getBytes(StandardCharsets.UTF_8));
+        if (client != null) {
+            exchange.from(client);
+        }
         service.handle(bodiesComeLate ? exchange.arriving() : exchange);
         openApi().check(method, target, exchange.status(), exchange.text());
         return exchange;

@@ -25,6 +25,7 @@ public enum Act {
     CHANGE_CREDENTIALS("change the credentials of an operator"),
     CHANGE_SAFEGUARDS("change the safeguards"),
     CHANGE_BACKUP_TARGET("change or forget a backup target"),
+    RENEW_SECRETS("renew the secrets of the store"),
     /** It is only announced. */
     PAUSE_DEVICE("pause a device with wrong one-time codes");
 

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the host, node or disk that an operator names. Thread-safe. */
-final class HardwareNames {
+public final class HardwareNames {
     private final HardwareInventory hardware;
 
     HardwareNames(HardwareInventory hardware) {
@@ -24,7 +24,7 @@ final class HardwareNames {
     }
 
     /** Finds a host by its name, by its location or the end of that, or by the name or id of one of its nodes. */
-    static Host host(ClusterMap map, String named) throws AdminException {
+    public static Host host(ClusterMap map, String named) throws AdminException {
         List<Host> found = hosts(map, named);
         if (found.isEmpty()) {
             throw new AdminException(

@@ -1,0 +1,63 @@
+package io.coffer.deploy.cli.admin.secrets;
+
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
+import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code coffer admin secrets}. */
+@Command(
+        name = "secrets",
+        description = "Renew the secrets of the store after a break-in.",
+        synopsisSubcommandLabel = "COMMAND")
+public final class SecretsCommand extends Noun {
+
+    @Command(
+            name = "renew",
+            description =
+                    "Renew all secrets of the store while it serves. It shows the plan, asks, and saves the new root key and recovery key in the working directory. Run it there again to follow an unfinished renewal.")
+    int renew(
+            @Option(
+                            names = "--trust",
+                            paramLabel = "HOST",
+                            split = ",",
+                            description =
+                                    "The hosts of a cluster that you still trust; all others are left out. Write NAME=ADDRESS for a host that calls from another address than its own.")
+                    @Nullable
+                    List<String> trust,
+            @Option(names = "--yes", description = "Do not ask for confirmation. A script must give it.") boolean yes,
+            @Option(names = "--dry-run", description = "Only show the plan.") boolean dryRun)
+            throws AdminFailure {
+        Optional<SavedKeys> keys = new RenewalStart(admin, trust == null ? List.of() : trust, yes, dryRun).run();
+        if (keys.isEmpty()) {
+            return 0;
+        }
+        ListedRenewal finished;
+        try (RenewalWatch watch = new RenewalWatch(admin, keys.get())) {
+            finished = watch.follow();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AdminFailure("the command was interrupted; run it again");
+        }
+        new RemainingSteps(admin, keys.get(), finished).report();
+        return 0;
+    }
+
+    @Command(name = "status", description = "Show the last renewal, with the fingerprints of the nodes' new keys.")
+    int status() throws AdminFailure {
+        SecretsStatus status = RenewalStart.status(admin);
+        if (admin.printsJson()) {
+            admin.print(JsonMapper.shared().<JsonNode>valueToTree(status));
+        } else {
+            admin.write(RenewalText.status(status));
+        }
+        return 0;
+    }
+}
