@@ -5,7 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.remote.RemoteMetadataClient;
+import io.coffer.common.metadata.wire.RpcCodec;
+import io.coffer.common.time.Ticker;
+import io.coffer.proto.rpc.MetadataGrpc;
+import io.coffer.proto.rpc.MetadataMessages.Answers;
+import io.coffer.proto.rpc.MetadataMessages.CallAnswer;
+import io.coffer.proto.rpc.MetadataMessages.Calls;
+import io.coffer.proto.rpc.MetadataMessages.MapUpdate;
+import io.coffer.proto.rpc.MetadataMessages.PingReply;
+import io.coffer.proto.rpc.MetadataMessages.PingRequest;
+import io.coffer.proto.rpc.MetadataMessages.WatchMapRequest;
+import io.grpc.BindableService;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -16,14 +32,17 @@ import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,14 +69,18 @@ final class NodeConnectionsTest {
     }
 
     private int serve(ServerCredentials credentials) throws IOException {
+        return serve(credentials, new HealthGrpc.HealthImplBase() {
+            @Override
+            public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> out) {
+                watchers.add(out);
+                out.onNext(RESPONSE);
+            }
+        });
+    }
+
+    private int serve(ServerCredentials credentials, BindableService service) throws IOException {
         Server started = Grpc.newServerBuilderForPort(0, credentials)
-                .addService(new HealthGrpc.HealthImplBase() {
-                    @Override
-                    public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> out) {
-                        watchers.add(out);
-                        out.onNext(RESPONSE);
-                    }
-                })
+                .addService(service)
                 .build()
                 .start();
         closing.add(started::shutdownNow);
@@ -139,6 +162,57 @@ final class NodeConnectionsTest {
                 .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageNotContaining("DEADLINE_EXCEEDED");
         assertThat(distrust.get(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    @Test
+    void aMetadataCallThatIsUnderWayIsAnsweredOnTheNewConnection() throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        int port = serve(server.tls().joinableServer(), new MetadataGrpc.MetadataImplBase() {
+            @Override
+            public void watchMap(WatchMapRequest request, StreamObserver<MapUpdate> out) {}
+
+            @Override
+            public StreamObserver<Calls> exchange(StreamObserver<Answers> out) {
+                return new StreamObserver<>() {
+                    @Override
+                    public void onNext(Calls calls) {
+                        if (attempts.incrementAndGet() > 1) {
+                            out.onNext(Answers.newBuilder()
+                                    .addAnswers(CallAnswer.newBuilder()
+                                            .setId(calls.getCalls(0).getId())
+                                            .setAnswer(RpcCodec.answer(new RefusedException(Refusal.NO_SUCH_KEY))))
+                                    .build());
+                        }
+                    }
+
+                    @Override
+                    public void onError(Throwable why) {}
+
+                    @Override
+                    public void onCompleted() {}
+                };
+            }
+
+            @Override
+            public void ping(PingRequest request, StreamObserver<PingReply> out) {
+                out.onNext(PingReply.getDefaultInstance());
+                out.onCompleted();
+            }
+        });
+        try (RemoteMetadataClient client = new RemoteMetadataClient(
+                address -> Grpc.newChannelBuilder(address, caller.tls().channel(Node.Role.METASERVER)),
+                List.of("127.0.0.1:" + port),
+                new RemoteMetadataClient.Settings(Duration.ofMinutes(1), 1, 1 << 20),
+                Ticker.SYSTEM)) {
+            CompletableFuture<?> call = client.query(GroupId.SYSTEM, new ClusterQuery.GetClusterMap());
+            await().until(() -> attempts.get() > 0);
+            server.present();
+            caller.present();
+
+            caller.tls().replaceConnections();
+
+            assertThatThrownBy(call::join).hasCauseInstanceOf(RefusedException.class);
+        }
     }
 
     @Test
