@@ -39,7 +39,7 @@ class JobCommandIT {
             "deploy/src/main/java/io/coffer/deploy/backup/SeedKeeper.java",
             "deploy/src/main/java/io/coffer/deploy/node/ClusterKeyFile.java",
             "deploy/src/main/java/io/coffer/deploy/node/HostKey.java",
-            "metaserver/src/main/java/io/coffer/metaserver/join/SharedCertificate.java",
+            "metaserver/src/main/java/io/coffer/metaserver/join/ClientCertificateIssuer.java",
             "gateway/features/src/main/java/io/coffer/gateway/feature/address/AddressSignal.java",
             "gateway/features/src/main/java/io/coffer/gateway/feature/alert/AlarmDelivery.java");
 

@@ -199,7 +199,8 @@ public enum JobKind {
             Ownership.LEADER,
             Pause.REFUSED,
             "",
-            "Issues the certificate of the shared name and addresses, and the constrained one of the authority."),
+            "Issues the certificates that gateways present to clients, and the roots that verify them."),
+    TRUST_FILE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Keeps the roots in the host's `ca.pem` current."),
     /** Only a full operator can pause it, which is a [protected act](docs/reference/safeguards.md#protected-acts). */
     TIER_LOCKS(
             Ownership.SHARE,

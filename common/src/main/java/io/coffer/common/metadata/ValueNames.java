@@ -13,7 +13,7 @@ public final class ValueNames {
     public static final String AUTHORITY = listed("authority");
     public static final String FORMER_AUTHORITY = listed("former-authority");
     public static final String RENEWAL = listed("renewal");
-    public static final String CONSTRAINED_AUTHORITY = listed("constrained-authority");
+    public static final String CLIENT_TRUST = listed("client-trust");
     public static final String DEFAULT_POLICY = listed("default-policy");
     public static final String ROOT_PAIRS = listed("root-pairs");
     public static final String METRICS_TOKEN = listed("metrics-token");
@@ -28,6 +28,7 @@ public final class ValueNames {
     public static final String SHARED_ADDRESSES = listed("shared-addresses");
     public static final String SHARED_CERTIFICATE = listed("shared-certificate");
     public static final String SHARED_HOST_CERTIFICATE = listed("shared-host-certificate/");
+    public static final String GATEWAY_CERTIFICATE = listed("gateway-certificate/");
     public static final String DELIVERY_PURGES = listed("delivery-purges");
     public static final String HELD_ORPHANS = listed("held-orphans");
     public static final String LOST_VOLUMES = listed("lost-volumes");

@@ -4,7 +4,6 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -17,13 +16,12 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -72,8 +70,6 @@ public final class CertificateAuthority {
     private static final Pattern HOST = Pattern.compile(
             "(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*");
 
-    private static final String SHARED_SUBJECT = "shared address";
-
     private final ClusterId cluster;
     private final PrivateKey key;
     private final X509Certificate certificate;
@@ -112,35 +108,6 @@ public final class CertificateAuthority {
         builder.addExtension(
                 Extension.subjectKeyIdentifier, false, new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key));
         return builder;
-    }
-
-    /**
-     * Issues a second certificate of this authority, in PEM, for the trust stores of systems and browsers. It has the same key, subject and serial number,
-     * which every issued certificate names. So it verifies those, but only for TLS servers with these hosts.
-     *
-     * @param hosts valid names, wildcards and addresses
-     */
-    public String constrainedTo(List<String> hosts) throws GeneralSecurityException, IOException {
-        var builder = root(
-                X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
-                certificate.getPublicKey(),
-                certificate.getNotBefore(),
-                certificate.getNotAfter(),
-                certificate.getSerialNumber());
-        builder.addExtension(Extension.nameConstraints, true, PermittedNames.of(hosts));
-        builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
-        return new String(
-                new Pem(List.of(), List.of(), List.of(sign(builder, key))).encode(), StandardCharsets.US_ASCII);
-    }
-
-    /** Whether a result of {@link #constrainedTo} permits exactly these hosts. */
-    public static boolean isConstrainedTo(String constrained, List<String> hosts) throws IOException {
-        X509Certificate parsed = Pem.decode(constrained.getBytes(StandardCharsets.US_ASCII))
-                .certificates()
-                .getFirst();
-        return Arrays.equals(
-                parsed.getExtensionValue(Extension.nameConstraints.getId()),
-                new DEROctetString(PermittedNames.of(hosts)).getEncoded());
     }
 
     /** Decodes the output of {@link #encode}. */
@@ -225,7 +192,8 @@ public final class CertificateAuthority {
             throw new CertificateException("a node of another cluster");
         }
         try {
-            var builder = leaf(owner, node.roleName() + " " + node.node(), names(node, hosts), from, until);
+            var builder = leaf(
+                    owner, new X500Name("CN=" + node.roleName() + " " + node.node()), names(node, hosts), from, until);
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
                 KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
             }));
@@ -238,20 +206,19 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Makes a key and a certificate for servers, which lasts as long as this authority. It names no node, so the cluster does not admit its holder.
+     * Makes a key and a certificate for servers, which lasts as long as this authority. It names no node, so the cluster does not admit its holder. Its subject is
+     * empty, as a {@link ConstrainedAuthority} requires.
      *
      * @param hosts valid names, wildcards and addresses
      * @return both in PEM, to be sealed before they are stored
      */
     public byte[] issueShared(List<String> hosts, Instant now) throws GeneralSecurityException, IOException {
         KeyPair keys = newKeys(random);
-        GeneralNames names = new GeneralNames(hosts.stream()
-                .map(host ->
-                        new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
-                .toArray(GeneralName[]::new));
+        GeneralNames names =
+                new GeneralNames(hosts.stream().map(PermittedNames::name).toArray(GeneralName[]::new));
         var builder = leaf(
                 keys.getPublic(),
-                SHARED_SUBJECT,
+                new X500Name(new RDN[0]),
                 names,
                 now.minus(BACKDATED),
                 certificate.getNotAfter().toInstant());
@@ -259,35 +226,47 @@ public final class CertificateAuthority {
         return new Pem(keys.getPrivate(), List.of(sign(builder, key))).encode();
     }
 
-    /** Whether an issued certificate comes from {@link #issueShared}. All others are renewed regularly. */
+    /** Whether a certificate comes from {@link #issueShared} of a cluster's authority. Those of nodes are renewed regularly. */
     public static boolean isShared(X509Certificate issued) {
-        return issued.getSubjectX500Principal().getName().equals("CN=" + SHARED_SUBJECT);
+        return issued.getSubjectX500Principal().getName().isEmpty()
+                && SUBJECT.matcher(issued.getIssuerX500Principal().getName()).matches();
+    }
+
+    /** The certificate in a result of {@link #issueShared}. */
+    public static X509Certificate certificateOf(byte[] shared) throws IOException {
+        return Pem.decode(shared).certificates().getFirst();
+    }
+
+    /** Whether an authority has signed a certificate. The issuer's name does not tell, because all authorities of a cluster have the same. */
+    public static boolean isSigned(X509Certificate issued, X509Certificate authority) {
+        try {
+            issued.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     /** The hosts in a result of {@link #issueShared}. */
     public static List<String> hostsOf(byte[] shared) throws CertificateException, IOException {
-        return Pem.decode(shared).certificates().getFirst().getSubjectAlternativeNames().stream()
+        return certificateOf(shared).getSubjectAlternativeNames().stream()
                 .map(name -> String.valueOf(name.get(1)))
                 .toList();
     }
 
     private JcaX509v3CertificateBuilder leaf(
-            PublicKey owner, String subject, GeneralNames names, Instant from, Instant until)
+            PublicKey owner, X500Name subject, GeneralNames names, Instant from, Instant until)
             throws GeneralSecurityException, IOException {
         var builder = new JcaX509v3CertificateBuilder(
-                certificate,
-                new BigInteger(SERIAL_BITS, random),
-                Date.from(from),
-                Date.from(until),
-                new X500Name("CN=" + subject),
-                owner);
-        builder.addExtension(Extension.subjectAlternativeName, false, names);
+                certificate, new BigInteger(SERIAL_BITS, random), Date.from(from), Date.from(until), subject, owner);
+        builder.addExtension(Extension.subjectAlternativeName, subject.getRDNs().length == 0, names);
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
         builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+        // It names only the key, so that an intermediate certificate with that key can stand for the authority.
         builder.addExtension(
                 Extension.authorityKeyIdentifier,
                 false,
-                new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate));
+                new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
         return builder;
     }
 
@@ -309,7 +288,7 @@ public final class CertificateAuthority {
         return new GeneralNames(names.toArray(GeneralName[]::new));
     }
 
-    private static X509Certificate sign(JcaX509v3CertificateBuilder builder, PrivateKey key)
+    static X509Certificate sign(JcaX509v3CertificateBuilder builder, PrivateKey key)
             throws CertificateException, IOException {
         try {
             return Pem.certificate(builder.build(new JcaContentSignerBuilder(SIGNATURE).build(key))

@@ -2,84 +2,108 @@ package io.coffer.common.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.cluster.Node;
-import java.nio.charset.StandardCharsets;
+import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralSubtree;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x509.NameConstraints;
-import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** The choice of names and chains. {@code TrustStoresIT} has real clients check the results. */
 final class ConstrainedAuthorityTest {
-    private static final String NO_ADDRESS =
-            "0000000000000000 0000000000000000000000000000000000000000000000000000000000000000";
+    private final SecureRandom random = new SecureRandom();
+    private final CertificateAuthority authority = new TestAuthority().authority();
+    private final ConstrainedAuthority none = new ConstrainedAuthority(authority.certificate(), List.of());
 
-    private final TestAuthority cluster = new TestAuthority();
-
-    private X509Certificate constrainedTo(String hosts) throws Exception {
-        String pem = cluster.authority().constrainedTo(List.of(hosts.split(" ")));
-        assertThat(pem).doesNotContain("PRIVATE");
-        return Pem.decode(pem.getBytes(StandardCharsets.US_ASCII))
-                .certificates()
-                .getFirst();
+    private static List<List<String>> each(String hosts) {
+        return Stream.of(hosts.split(" "))
+                .map(host -> List.of(host.split("\\+")))
+                .toList();
     }
 
-    @Test
-    void itVerifiesEarlierCertificatesButOnlyForServers() throws Exception {
-        X509Certificate node =
-                cluster.node(Node.Role.GATEWAY, List.of("store-1")).certificate();
-        X509Certificate constrained = constrainedTo("store-1");
+    private Optional<byte[]> chain(ConstrainedAuthority of, List<String> hosts) throws Exception {
+        return of.withChain(authority.issueShared(hosts, Instant.now()));
+    }
 
-        node.verify(constrained.getPublicKey());
-        assertThat(constrained.getSubjectX500Principal().getEncoded())
-                .isEqualTo(node.getIssuerX500Principal().getEncoded());
-        assertThat(constrained.getSerialNumber())
-                .isEqualTo(AuthorityKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(
-                                node.getExtensionValue(Extension.authorityKeyIdentifier.getId())))
-                        .getAuthorityCertSerialNumber());
-        assertThat(constrained.getBasicConstraints()).isZero();
-        assertThat(constrained.getExtendedKeyUsage()).containsExactly(KeyPurposeId.id_kp_serverAuth.getId());
-        assertThat(constrained.getCriticalExtensionOIDs()).contains(Extension.nameConstraints.getId());
+    private void verify(List<X509Certificate> roots, byte[] pem) throws Exception {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        for (X509Certificate root : roots) {
+            store.setCertificateEntry(root.getSerialNumber().toString(), root);
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        ((X509TrustManager) factory.getTrustManagers()[0])
+                .checkServerTrusted(Pem.decode(pem).certificates().toArray(X509Certificate[]::new), "UNKNOWN");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "Store-1 com store-1, com store-1, .com .store-1 " + NO_ADDRESS,
-        "192.0.2.7, invalid c0000207ffffffff, ''",
-        "2001:db8::1, invalid 20010db8000000000000000000000001ffffffffffffffffffffffffffffffff, ''",
-        "s3.example.com *.s3.example.com a.s3.example.com 192.0.2.7, s3.example.com c0000207ffffffff, ''",
-        "com *.s3.example.com 192.0.2.7, s3.example.com c0000207ffffffff, ''",
-        "nas.example *.s3.nas.example 192.0.2.7, s3.nas.example nas.example c0000207ffffffff, ''",
-        "xs3.example *.s3.example 192.0.2.7, s3.example xs3.example c0000207ffffffff, .xs3.example"
+        "A.Example.com, b.example.com x.y.example.com, example.org xexample.com 10.0.0.1 ::1",
+        "shop.co.uk, shop.co.uk, bank.co.uk",
+        "host1.duckdns.org, host1.duckdns.org, host2.duckdns.org",
+        "host1.com, host1.com, host2.com",
+        "store-1, store-2 store-99, store-100 other store-1.com",
+        "node07.lan, node08.lan node12.lan, other.lan",
+        "com a.com, com a.com, bank.com *.com",
+        "s3.example.com+*.s3.example.com, s3.example.com+*.s3.example.com b.s3.example.com, www.example.com *.example.com",
+        "10.1.2.3 100.64.0.1, 10.1.2.200 100.64.0.9, 10.1.3.3 example.com fd00::1",
+        "192.0.2.7, 192.0.2.7, 192.0.2.8",
+        "fd00:1:2:3::4, fd00:1:2:3:a:b:c:d, fd00:1:2:4::4 10.0.0.1",
+        "2001:db8::1, 2001:db8::1, 2001:db8::2"
     })
-    void itPermitsTheHostsAndLeavesNoOtherNameOrAddressOpen(String hosts, String permitted, String excluded)
+    void itPermitsTheHostsAndTheirNeighboursAndNoOthers(String hosts, String permitted, String refused)
             throws Exception {
-        NameConstraints constraints = NameConstraints.getInstance(JcaX509ExtensionUtils.parseExtensionValue(
-                constrainedTo(hosts).getExtensionValue(Extension.nameConstraints.getId())));
-
-        assertThat(text(constraints.getPermittedSubtrees())).isEqualTo(permitted + " @invalid");
-        assertThat(constraints.getExcludedSubtrees() == null ? "" : text(constraints.getExcludedSubtrees()))
-                .isEqualTo(excluded);
+        ConstrainedAuthority constrained = none.permitting(each(hosts), random);
+        assertThat(constrained.permitting(each(permitted), random)).isSameAs(constrained);
+        for (List<String> names : each(permitted)) {
+            verify(constrained.roots(), chain(constrained, names).orElseThrow());
+        }
+        for (List<String> names : each(refused)) {
+            assertThat(chain(constrained, names)).as("%s", names).isEmpty();
+        }
     }
 
-    /** An address appears with its mask, in hexadecimal. */
-    private static String text(GeneralSubtree[] subtrees) {
-        return Stream.of(subtrees)
-                .map(GeneralSubtree::getBase)
-                .map(name -> name.getName() instanceof ASN1OctetString address
-                        ? HexFormat.of().formatHex(address.getOctets())
-                        : (name.getTagNo() == GeneralName.rfc822Name ? "@" : "") + name.getName())
-                .collect(Collectors.joining(" "));
+    @Test
+    void everyCopyOfTheRootsKeepsVerifyingTheHostsOfItsTimeThroughShortChains() throws Exception {
+        List<ConstrainedAuthority> copies = new ArrayList<>();
+        ConstrainedAuthority newest = none;
+        for (int host = 0; host <= 2 * ConstrainedAuthority.MAX_LINE; host++) {
+            newest = newest.permitting(each("192.0.2." + host), random);
+            copies.add(newest);
+        }
+        assertThat(copies.get(ConstrainedAuthority.MAX_LINE - 1).roots()).hasSize(1);
+        for (int host = 0; host < copies.size(); host++) {
+            byte[] pem = chain(newest, List.of("192.0.2." + host)).orElseThrow();
+            assertThat(Pem.decode(pem).certificates()).hasSizeLessThan(10);
+            verify(List.of(authority.certificate()), pem);
+            for (ConstrainedAuthority copy : copies.subList(host, copies.size())) {
+                verify(copy.roots(), pem);
+            }
+        }
+    }
+
+    @Test
+    void changingAddressesDoNotLetItGrowWithoutBounds() throws Exception {
+        ConstrainedAuthority first = none.permitting(each("a.example.com"), random);
+        ConstrainedAuthority newest = first;
+        for (int host = 0; host <= ConstrainedAuthority.MANY_GRANTS; host++) {
+            newest = newest.permitting(each("a.example.com 192.0.2." + host), random);
+        }
+        assertThat(newest.grants()).hasSizeLessThan(ConstrainedAuthority.MANY_GRANTS);
+        verify(first.roots(), chain(newest, List.of("a.example.com")).orElseThrow());
+    }
+
+    @Test
+    void aCertificateOfAnotherAuthorityGetsNoChain() throws Exception {
+        byte[] other = new TestAuthority().authority().issueShared(List.of("store-1"), Instant.now());
+        assertThat(none.permitting(each("store-1"), random).withChain(other)).isEmpty();
     }
 }

@@ -11,9 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The configuration of {@code coffer node}, divided among the roles. Each setting goes to every role that knows it, whether that role runs or not. */
+/**
+ * The configuration of {@code coffer node}, divided among the roles. Each setting goes to every role that knows it, whether that role runs or not.
+ *
+ * @param file the path of its file
+ */
 public record CombinedConfig(
-        RolesConfig process, MetaserverConfig metaserver, DataserverConfig dataserver, GatewayConfig gateway) {
+        RolesConfig process,
+        MetaserverConfig metaserver,
+        DataserverConfig dataserver,
+        GatewayConfig gateway,
+        String file) {
     private static final List<ConfigKey> KEYS = Stream.of(
                     RolesConfig.class, MetaserverConfig.class, DataserverConfig.class, GatewayConfig.class)
             .flatMap(type -> ConfigSchema.of(type).keys().stream())
@@ -29,7 +37,8 @@ public record CombinedConfig(
                 load(
                         GatewayConfig.class,
                         source,
-                        overrides(process, Node.Role.GATEWAY, gateway.name(), gateway.directory())));
+                        overrides(process, Node.Role.GATEWAY, gateway.name(), gateway.directory())),
+                source.name());
     }
 
     private static <R extends Record> R load(Class<R> type, ConfigSource source, Map<String, String> overrides)

@@ -3,6 +3,7 @@ package io.coffer.deploy.node;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.time.Ticker;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RolesConfig;
 import io.coffer.deploy.config.StartException;
@@ -11,6 +12,7 @@ import io.coffer.deploy.observe.TraceSender;
 import io.coffer.deploy.role.ConfiguredDisks;
 import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.Ports;
+import io.coffer.deploy.trust.TrustFile;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -68,7 +70,8 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
                 new CatchUp(awaited),
                 process.roles().contains(Node.Role.GATEWAY)
                         ? List.of(config.node(Node.Role.GATEWAY).keys())
-                        : List.of());
+                        : List.of(),
+                TrustFile.beside(config.file(), Ticker.SYSTEM));
         this.parts = CLOSING_ORDER.stream()
                 .filter(process.roles()::contains)
                 .map(Part::new)

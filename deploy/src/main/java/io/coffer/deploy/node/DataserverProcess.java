@@ -134,6 +134,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
                     .awaitAnswer();
             resources.add(Presence.register(
                     context.scheduler(), self, map, node.mapChanged(), () -> register(registration, self)));
+            resources.add(context.scheduler().start(environment.local().trustFileJobs(node, metadata)));
             role.startJobs(
                     data,
                     stores,

@@ -18,7 +18,8 @@ import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.deploy.role.RenewalWork;
 import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.Gateway;
-import io.coffer.metaserver.join.SharedCertificate;
+import io.coffer.metaserver.join.AuthorityDocument;
+import io.coffer.metaserver.join.ClientCertificateIssuer;
 import io.coffer.metaserver.renewal.DrivenRenewal;
 import io.coffer.metaserver.renewal.ExpiringAuthority;
 import io.coffer.metaserver.renewal.RenewalDriver;
@@ -50,7 +51,7 @@ final class DriverWork implements RenewalDriver.Work {
             String address,
             LiveClusterKey key,
             Gateway gateway,
-            SharedCertificate forClients,
+            ClientCertificateIssuer forClients,
             RemoteChunkStores stores,
             Supplier<ClusterMap> map) {}
 
@@ -115,9 +116,19 @@ final class DriverWork implements RenewalDriver.Work {
     @Override
     public boolean perform(DrivenRenewal driven) throws Exception {
         switch (driven.renewal().step()) {
-            case STORE_AUTHORITY -> {}
+            case TRUST -> parts.forClients.issue();
+            case STORE_AUTHORITY -> {
+                new AuthorityDocument(context.metadata(), parts.key, context.clock(), context.random())
+                        .replace(
+                                driven.authority(),
+                                parts.key.sealer(context.random()).newestOnly());
+                parts.forClients.issue();
+            }
             case CREDENTIALS -> work.replaceCredentials(driven.prepared());
-            case RESEAL -> work.reseal();
+            case RESEAL -> {
+                parts.forClients.reseal();
+                work.reseal();
+            }
             case BACKUP -> {
                 return isBackedUp(driven.renewal());
             }

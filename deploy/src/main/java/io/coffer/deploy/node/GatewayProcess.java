@@ -13,6 +13,7 @@ import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.net.EventLoops;
 import io.coffer.common.renewal.RenewalStep;
+import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.ClusterClock;
@@ -31,13 +32,17 @@ import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.KeyChecks;
 import io.coffer.deploy.role.RenewalWork;
 import io.coffer.deploy.role.RoleContext;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.address.AddressSignal;
+import io.coffer.gateway.feature.address.IssuedCertificates;
 import io.coffer.gateway.feature.address.LocalNetwork;
 import io.coffer.gateway.store.kms.RootKeys;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -155,6 +160,14 @@ public final class GatewayProcess implements RoleProcess {
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));
             addresses.ifPresent(role.gateway().sharedAddresses()::takePart);
+            if (presentsNodeCertificate(config)) {
+                awaitCertificate(
+                        role.gateway().sharedAddresses().certificates(),
+                        new SystemGroup(metadata, clock, random),
+                        node.node(reachedAt.toString(), ""));
+            }
+            local.prepareTrustFile(node, metadata);
+            resources.add(scheduler.start(local.trustFileJobs(node, metadata)));
             this.endpoints = role.listen(node.keys(), UnaryOperator.identity());
             addresses.ifPresent(signal ->
                     signal.listens(() -> role.gateway().health().notServing().isEmpty()));
@@ -176,6 +189,29 @@ public final class GatewayProcess implements RoleProcess {
     public static GatewayProcess start(GatewayConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
         return new GatewayProcess(config, environment);
+    }
+
+    private static boolean presentsNodeCertificate(GatewayConfig config) throws IOException {
+        File own = new File(config.node().directory(), JoinedNode.KEYS + "/" + NodeIdentity.FILE);
+        return new File(config.tls().certificate()).getCanonicalFile().equals(own.getCanonicalFile());
+    }
+
+    /** The node's certificate changes with a renewal, so no client may see it. The leader issues the one for clients when the gateway is on the map. */
+    private static void awaitCertificate(IssuedCertificates issued, SystemGroup group, Node self)
+            throws StartException, InterruptedException {
+        StartupRetry.Attempt<Boolean> attempt = () -> {
+            try {
+                return issued.loadFor(HostPort.parse(self.address()).host()) ? Optional.of(true) : Optional.empty();
+            } catch (RequestException e) {
+                return Optional.empty();
+            } catch (GeneralSecurityException | IOException e) {
+                throw new StartException("can't read the certificates for clients: " + e.getMessage(), e);
+            }
+        };
+        if (attempt.get().isEmpty()) {
+            Registration.register(group, self);
+            StartupRetry.indefinitely("no metaserver has issued the certificate for clients", attempt);
+        }
     }
 
     /** Empty unless systemd provides the directory that the service {@code coffer-address} reads. */

@@ -7,6 +7,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.job.Job;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
@@ -17,12 +18,14 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.value.SystemGroup;
+import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.Metrics;
+import io.coffer.deploy.trust.TrustFile;
 import io.coffer.metaserver.MetaServer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,10 +46,12 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class LocalRoles {
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration TOKEN_LIFE = Duration.ofMinutes(10);
 
     private final List<Node.Role> roles;
     private final CatchUp catchUp;
+    private final TrustFile trustFile;
     private final List<FileSystem> gatewayKeys;
     private final CompletableFuture<Sponsor> sponsor = new CompletableFuture<>();
     private final CompletableFuture<MetaServer> metaserver = new CompletableFuture<>();
@@ -62,7 +67,8 @@ public final class LocalRoles {
      * @param roles those of the process, of which the first invites the others; may be empty if there is only one
      * @param gatewayKeys the key directory of the process's gateway, if it has one
      */
-    LocalRoles(List<Node.Role> roles, CatchUp catchUp, List<FileSystem> gatewayKeys) {
+    LocalRoles(List<Node.Role> roles, CatchUp catchUp, List<FileSystem> gatewayKeys, TrustFile trustFile) {
+        this.trustFile = trustFile;
         this.gatewayKeys = List.copyOf(gatewayKeys);
         this.roles = List.copyOf(roles);
         this.catchUp = catchUp;
@@ -74,6 +80,20 @@ public final class LocalRoles {
 
     List<FileSystem> gatewayKeys() {
         return gatewayKeys;
+    }
+
+    /** The job that keeps the host's file of roots current, if this role is the first of the process. */
+    List<Job> trustFileJobs(JoinedNode node, MetadataClient metadata) {
+        Node.Role role = node.identity().role();
+        return roles.indexOf(role) == 0 ? trustFile.jobs(role, calls(node, metadata)) : List.of();
+    }
+
+    void prepareTrustFile(JoinedNode node, MetadataClient metadata) {
+        trustFile.prepare(calls(node, metadata));
+    }
+
+    private static TimedCalls<MetadataUnavailableException> calls(JoinedNode node, MetadataClient metadata) {
+        return TimedCalls.of(metadata, node.clock(), new SecureRandom(), CALL_TIMEOUT);
     }
 
     boolean isShared() {

@@ -53,9 +53,9 @@ import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.consensus.StoredGroups;
 import io.coffer.metaserver.join.AuthorityDocument;
+import io.coffer.metaserver.join.ClientCertificateIssuer;
 import io.coffer.metaserver.join.FirstMetaserver;
 import io.coffer.metaserver.join.NodeAdmission;
-import io.coffer.metaserver.join.SharedCertificate;
 import io.coffer.metaserver.rpc.CallerRights;
 import io.coffer.metaserver.rpc.CertificatesService;
 import io.coffer.metaserver.rpc.JoinService;
@@ -160,7 +160,7 @@ public final class MetaserverProcess implements RoleProcess {
                     new MetaserverRole.Settings(policy, config.lifecycle(), config.backup(), config.scrubPeriod()));
             BooleanSupplier leads = () -> meta.status().stream()
                     .anyMatch(group -> group.leads() && group.group().equals(GroupId.SYSTEM));
-            SharedCertificate forClients = new SharedCertificate(metadata, map, key, meta.clock(), random);
+            ClientCertificateIssuer forClients = new ClientCertificateIssuer(metadata, map, key, meta.clock(), random);
             resources.add(context.scheduler().start(forClients.job(leads)));
             renewals.serve(new DriverWork(
                             new DriverWork.Parts(node, reachedAt, key, gateway.gateway(), forClients, remote, map),
@@ -176,6 +176,7 @@ public final class MetaserverProcess implements RoleProcess {
             this.admin = gateway.serveAdminOnly();
             resources.add(environment.local().offer(context.node(), context.metrics()));
             environment.local().joined(node, metadata);
+            resources.add(context.scheduler().start(environment.local().trustFileJobs(node, metadata)));
             started = true;
         } finally {
             if (!started) {

@@ -1,6 +1,7 @@
 package io.coffer.deploy.node;
 
 import io.coffer.common.time.WallClock;
+import io.coffer.deploy.trust.TrustFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,6 @@ public record ProcessEnvironment(
         Map<String, String> variables, WallClock clock, RemovedNodeExit removal, LocalRoles local) {
     /** For a process with one role. */
     public ProcessEnvironment(Map<String, String> variables, WallClock clock, RemovedNodeExit removal) {
-        this(variables, clock, removal, new LocalRoles(List.of(), new CatchUp(Set.of()), List.of()));
+        this(variables, clock, removal, new LocalRoles(List.of(), new CatchUp(Set.of()), List.of(), TrustFile.NONE));
     }
 }

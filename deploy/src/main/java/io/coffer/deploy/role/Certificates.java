@@ -2,6 +2,7 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.SmallFiles;
+import io.coffer.common.trust.ClientTrust;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.config.TlsConfig;
 import io.coffer.gateway.core.outbound.Trust;
@@ -10,16 +11,18 @@ import io.coffer.gateway.core.tls.HostCertificate;
 import io.coffer.gateway.core.tls.TlsIdentity;
 import io.coffer.gateway.core.tls.TlsSource;
 import io.coffer.gateway.feature.acme.AcmeSettings;
+import io.coffer.gateway.feature.address.IssuedCertificates;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The certificates that the section {@code tls} configures: given files or a self-signed certificate, and a directory of further ones. */
+/** The certificates that the section {@code tls} configures: given files, the certificate that the leader issues in place of the node's, or a self-signed one, and a directory of further ones. */
 final class Certificates implements TlsSource {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
 
@@ -27,13 +30,16 @@ final class Certificates implements TlsSource {
     private final SmallFiles keys;
     private final List<String> ownNames;
     private final List<String> hostNames;
+    private final IssuedCertificates issued;
 
     /**
      * @param keys where a self-made certificate is kept
      * @param ownHosts the hosts on which the process listens
      * @param hostNames the store's host names, which a self-made certificate also covers
      */
-    Certificates(TlsConfig tls, SmallFiles keys, List<String> ownHosts, List<String> hostNames) {
+    Certificates(
+            TlsConfig tls, SmallFiles keys, List<String> ownHosts, List<String> hostNames, IssuedCertificates issued) {
+        this.issued = issued;
         this.tls = tls;
         this.keys = keys;
         this.ownNames = Stream.concat(Stream.of("localhost", "127.0.0.1"), ownHosts.stream())
@@ -87,13 +93,18 @@ final class Certificates implements TlsSource {
 
     @Override
     public TlsIdentity identity() throws IOException {
+        Optional<TlsIdentity> own = issued.own();
+        if (own.isPresent()) {
+            return own.get();
+        }
         if (!tls.certificate().isEmpty()) {
             return given(tls);
         }
-        return TlsIdentity.loadOrMake(
-                keys,
-                Stream.concat(ownNames.stream(), hostNames.stream()).distinct().toList(),
-                Instant.now());
+        List<String> hosts =
+                Stream.concat(ownNames.stream(), hostNames.stream()).distinct().toList();
+        Instant switched =
+                Instant.ofEpochMilli(issued.trust().map(ClientTrust::keyMillis).orElse(0L));
+        return TlsIdentity.loadOrMake(keys, hosts, Instant.now()).madeSince(switched, keys, hosts);
     }
 
     @Override

@@ -64,7 +64,8 @@ public final class GatewayEndpoints {
                         .flatMap(List::stream)
                         .map(listener -> listener.address.host())
                         .toList(),
-                gateway.hostNames().forCertificates());
+                gateway.hostNames().forCertificates(),
+                gateway.sharedAddresses().certificates());
         if (hasHttps(config, tls)) {
             Certificates.requireReadable(tls);
             files.warnOfMissingNames();

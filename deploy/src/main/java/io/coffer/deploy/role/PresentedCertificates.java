@@ -39,7 +39,7 @@ record PresentedCertificates(
         });
         acme.ofNames().forEach(one -> all.add(isOfDomain(one) ? one : asking(one)));
         files.others().forEach(one -> all.add(asking(one)));
-        shared.certificates().forEach(one -> all.add(asking(one)));
+        shared.certificates().shared().forEach(one -> all.add(asking(one)));
         return all;
     }
 
@@ -55,7 +55,7 @@ record PresentedCertificates(
     @Override
     public long revision() {
         return acme.changes()
-                + shared.certificateChanges()
+                + shared.certificates().changes()
                 + (domains.isPresent() ? domains.get().certificateChanges() : 0);
     }
 }

@@ -202,7 +202,8 @@ final class SmallCluster implements AutoCloseable {
                 new RolesConfig(),
                 metaserver(),
                 dataserver(node("data", ""), "disk", chunks, dataserverAdmin),
-                gateway(""));
+                gateway(""),
+                "node.yaml");
         return keep(CombinedProcess.start(config, processEnvironment(), (_, _) -> {}));
     }
 

@@ -176,7 +176,9 @@ final class AdminRoutes {
                         settings.locks().longestWindow())
                 .routes());
         routes.addAll(new AuthorityRoutes(
-                        store.metadata, () -> parts.authority().get().isPresent())
+                        admin,
+                        parts.sealer().sealer(),
+                        () -> parts.authority().get().isPresent())
                 .routes());
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
         routes.addAll(TimelineRoutes.of(admin, reach, features.windowWatch.incidents()));

@@ -268,7 +268,8 @@ final class FeatureLayer implements Measured {
                 backups,
                 diskBackups,
                 () -> parts.authority().get().isPresent(),
-                new CertificateInventory(metadata, domains, parts.authority()),
+                new CertificateInventory(
+                        metadata, domains, parts.authority(), parts.sealer().sealer()::key),
                 history,
                 quotaSurvey::atSoftLevel,
                 windowWatch.incidents(),

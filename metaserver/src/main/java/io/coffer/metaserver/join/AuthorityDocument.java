@@ -10,16 +10,21 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.ConstrainedAuthority;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.WallClock;
+import io.coffer.common.trust.ClientTrust;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The cluster's certificate authority, sealed with the cluster's key, as the system group keeps it. Only metaservers have a use for
@@ -27,7 +32,10 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class AuthorityDocument {
 
-    private static final String SEALED_OF = "document:" + ValueNames.AUTHORITY;
+    /** The former authority is sealed for the same owner. */
+    static final String SEALED_OF = "document:" + ValueNames.AUTHORITY;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final MetadataClient metadata;
     private final Sealer sealer;
@@ -66,6 +74,43 @@ public final class AuthorityDocument {
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException(
                     "the stored certificate authority is damaged, or was sealed with another cluster key", e);
+        }
+    }
+
+    /**
+     * Stores the next authority. The present one goes on signing for clients as the former authority, unless there is one already. Repeating it changes nothing.
+     *
+     * @param newest seals both
+     * @throws RefusedException STALE_EPOCH after a concurrent change
+     */
+    public void replace(CertificateAuthority next, Sealer newest)
+            throws MetadataUnavailableException, RefusedException {
+        TimedCalls<MetadataUnavailableException> calls = TimedCalls.of(metadata, clock, random, TIMEOUT);
+        NamedValue.Stored<ByteBuffer> stored =
+                NamedValue.ofBytes(calls, ValueNames.AUTHORITY).read();
+        CertificateAuthority present = open(stored.value());
+        if (present.certificate().equals(next.certificate())) {
+            return;
+        }
+        // Writing an existing one again defeats a concurrent switch, which would leave none.
+        ByteBuffer former = NamedValue.ofBytes(calls, ValueNames.FORMER_AUTHORITY)
+                .rewrite(known -> newest.seal(SEALED_OF, (known.hasRemaining() ? open(known) : present).encode()))
+                .value();
+        X509Certificate signer = open(former).certificate();
+        // An intruder may have stored a root of their own for the next authority, whose certificate was public.
+        ClientTrust.stored(calls)
+                .rewrite(trust -> new ClientTrust(
+                        Stream.concat(
+                                        trust.authorities().stream()
+                                                .filter(one -> one.certificate().equals(signer)),
+                                        Stream.of(new ConstrainedAuthority(next.certificate(), List.of())))
+                                .toList(),
+                        false,
+                        trust.keyPosition(),
+                        trust.keyMillis()));
+        if (!NamedValue.ofBytes(calls, ValueNames.AUTHORITY)
+                .replace(stored.revision(), newest.seal(SEALED_OF, next.encode()))) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "the certificate authority was changed meanwhile");
         }
     }
 

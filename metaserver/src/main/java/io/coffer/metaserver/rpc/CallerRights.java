@@ -263,6 +263,7 @@ public final class CallerRights implements ServerInterceptor {
             case GET_DOCUMENT ->
                 maySee(caller, query.getGetDocument().getName())
                         || query.getGetDocument().getName().equals(ValueNames.RENEWAL)
+                        || query.getGetDocument().getName().equals(ValueNames.CLIENT_TRUST)
                         || query.getGetDocument().getName().equals(ValueNames.DRIVE_HISTORY + caller.node());
             default -> caller.role() != Node.Role.DATASERVER;
         };
@@ -271,7 +272,7 @@ public final class CallerRights implements ServerInterceptor {
     private static boolean maySee(PeerIdentity caller, String document) {
         return switch (caller.role()) {
             case METASERVER -> true;
-            case GATEWAY -> !document.equals(ValueNames.AUTHORITY);
+            case GATEWAY -> !document.equals(ValueNames.AUTHORITY) && !document.equals(ValueNames.FORMER_AUTHORITY);
             case DATASERVER -> false;
         };
     }

@@ -147,7 +147,7 @@ abstract class HostCommand implements Callable<Integer> {
         NodeIdentity identity = HostFiles.identity(config)
                 .orElseThrow(() ->
                         new SetupException("the service has not joined a cluster: see 'journalctl -u coffer-node'"));
-        Optional<String> authority = unfinished ? Optional.of(HostFiles.pem(identity)) : Optional.empty();
+        Optional<String> authority = unfinished ? Optional.of(files.roots(identity)) : Optional.empty();
         if (unfinished) {
             dialogue.change("Writing " + files.authority());
         }

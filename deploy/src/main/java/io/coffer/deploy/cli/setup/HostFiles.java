@@ -16,9 +16,12 @@ import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.RemovedHost;
 import io.coffer.deploy.recovery.ReturningHost;
+import io.coffer.deploy.trust.TrustFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -176,6 +179,7 @@ final class HostFiles {
                         : withoutGateway,
                 authority().toString(),
                 metaserver ? directory(Node.Role.METASERVER).toString() : "");
+        createTrustDirectory();
         write(etc.resolve(HostDefaults.FILE), defaults.text(), "rw-r--r--");
         write(configuration(), settings.addTo(yaml, rootKeyFile), "rw-r--r--");
     }
@@ -219,7 +223,7 @@ final class HostFiles {
                   address: "%s"
                 admin:
                   address: "%s"
-                # The gateway presents its node certificate, which renews itself. Clients trust it through ca.pem.
+                # With the node's own file here, the gateway presents a certificate that the cluster issues. Clients trust it through ca.pem.
                 tls:
                   enabled: true
                   certificate: "%s"
@@ -260,14 +264,45 @@ final class HostFiles {
         return items.stream().map(item -> "\"" + item + "\"").collect(Collectors.joining(", ", "[", "]"));
     }
 
-    static String pem(NodeIdentity identity) throws CertificateEncodingException {
+    private static String pem(NodeIdentity identity) throws CertificateEncodingException {
         Base64.Encoder base64 = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
         return "-----BEGIN CERTIFICATE-----\n"
                 + base64.encodeToString(identity.authority().getEncoded()) + "\n-----END CERTIFICATE-----\n";
     }
 
+    /** Makes the directory in which the service keeps the roots current. Its sandbox allows that only if the directory exists at its start. */
+    private void createTrustDirectory() throws SetupException, IOException, InterruptedException {
+        createDirectory(etc.resolve(TrustFile.DIRECTORY));
+        machine.programs()
+                .run("chown", "-h", OWNER, etc.resolve(TrustFile.DIRECTORY).toString());
+    }
+
+    /** @param pem stands in until the service has written the roots, which it cannot during a recovery or an upgrade */
     void writeAuthority(String pem) throws IOException {
-        write(authority(), pem, "rw-r--r--");
+        Path kept = Path.of(TrustFile.DIRECTORY, TrustFile.FILE);
+        if (Files.notExists(etc.resolve(TrustFile.DIRECTORY))) {
+            write(authority(), pem, "rw-r--r--");
+            return;
+        }
+        // The draft lies outside the service's directory, where the service could replace it with a link.
+        Path draft = etc.resolve(".ca.pem");
+        write(draft, pem, "rw-r--r--");
+        try {
+            Files.createLink(etc.resolve(kept), draft);
+        } catch (FileAlreadyExistsException e) {
+            // The service has written it.
+        } finally {
+            Files.delete(draft);
+        }
+        Files.deleteIfExists(authority());
+        Files.createSymbolicLink(authority(), kept);
+        RealFileSystem.at(etc).syncDirectory("");
+    }
+
+    /** The roots that verify this host's gateway. */
+    String roots(NodeIdentity identity) throws IOException, CertificateEncodingException {
+        Path kept = etc.resolve(TrustFile.DIRECTORY).resolve(TrustFile.FILE);
+        return Files.isRegularFile(kept, LinkOption.NOFOLLOW_LINKS) ? Files.readString(kept) : pem(identity);
     }
 
     /** Creates a directory that the service's user can enter, whatever the umask. */

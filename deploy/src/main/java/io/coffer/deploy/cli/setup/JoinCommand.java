@@ -283,7 +283,7 @@ public final class JoinCommand extends HostCommand {
         }
         if (authority.isPresent() && config.process().roles().contains(Node.Role.GATEWAY)) {
             dialogue.say(
-                    "\nSystems and browsers that already trust the cluster need the new output of 'coffer admin certificate authority' to reach this host at its own address.");
+                    "\nIf this host's address is outside the domains and subnets of the others, its clients need a new copy of ca.pem.");
         }
         dialogue.say(
                 config.process().roles().contains(Node.Role.METASERVER)

@@ -74,7 +74,7 @@ public final class AddressCommand extends Noun {
             }
             if (method.equals("PUT")) {
                 admin.warn(
-                        "systems and browsers that already trust the cluster need the new output of 'coffer admin certificate authority' to use a new shared name or address");
+                        "for a name or address outside the cluster's domains and subnets, clients need the new output of 'coffer admin certificate authority'");
             }
         }
         return 0;

@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin.config;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -14,6 +15,9 @@ import tools.jackson.databind.JsonNode;
         name = "certificate",
         description = "Certificates of endpoints, domains and nodes, with their expiry and renewal.")
 public final class CertificateCommand extends Noun {
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final int MAX_POLLS = 240;
+
     @Command(name = "list", description = "List the certificates, except those of dataservers, which renew themselves.")
     int list() throws AdminFailure {
         return list("certificates", List.of("kind", "name", "node?", "expires", "state", "nextRenewal?", "lastError?"));
@@ -22,7 +26,7 @@ public final class CertificateCommand extends Noun {
     @Command(
             name = "authority",
             description =
-                    "Print the certificate for the trust store of a system or browser. It permits only the cluster's present names and addresses.")
+                    "Print the roots for clients and trust stores, which vouch only for the cluster's domains and addresses.")
     int authority() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode authority = client.get("constrained-authority");
@@ -33,6 +37,48 @@ public final class CertificateCommand extends Noun {
             }
         }
         return 0;
+    }
+
+    @Command(
+            name = "switch",
+            description =
+                    "After a renewal, replace the certificates and SFTP host keys that clients see. First give clients the output of 'certificate authority'.")
+    int switchOver() throws AdminFailure, InterruptedException {
+        try (AdminClient client = admin.client()) {
+            JsonNode changes = client.post(Map.of(), "certificates", "switch");
+            JsonNode state = client.get("certificates", "pins");
+            for (int polls = 0; state.path("overlap").asBoolean(); polls++) {
+                if (polls == MAX_POLLS) {
+                    throw new AdminFailure(
+                            "the switch is ordered, but no metaserver has finished it yet: check 'coffer admin status', and run this command again for the new pins");
+                }
+                Thread.sleep(POLL);
+                state = client.get("certificates", "pins");
+            }
+            if (admin.printsJson()) {
+                admin.print(changes.asObject().set("pins", state.path("pins")));
+            } else {
+                tell(changes.path("authority").asBoolean(), changes.path("keys").asBoolean(), state.path("pins"));
+            }
+        }
+        return 0;
+    }
+
+    private void tell(boolean authority, boolean keys, JsonNode pins) {
+        if (keys) {
+            admin.write(
+                    "The default host keys of SFTP change, and so does a self-signed certificate (keys/certificate.pem). Give their clients the new ones.\n");
+        }
+        if (authority) {
+            admin.write(
+                    "Within seconds, all gateways present new certificates. Remove the former root from all clients: 'coffer admin certificate authority' now prints only the new one.\n");
+        } else if (!keys) {
+            admin.write("Nothing was changed, because clients see no keys from before a renewal.\n");
+        }
+        if (!pins.isEmpty()) {
+            admin.write("Clients that pin a certificate need these values, Proxmox SHA-256 and Veeam SHA-1:\n");
+            admin.print(pins, List.of("host", "sha256", "sha1"));
+        }
     }
 
     @Command(name = "renew", description = "Order a certificate by ACME now, or retry a failed order without waiting.")

@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.tls;
 
+import io.coffer.common.rpc.CertificateAuthority;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
@@ -36,6 +37,7 @@ final class CertificateSelector {
      *
      * @param names for which it is shown, in lower case, wildcards too
      * @param dedicated whether it was given for one name alone
+     * @param fromCluster whether the cluster's authority has issued it for clients, so that it yields to the operator's despite its late expiry
      */
     record Loaded(
             TlsIdentity identity,
@@ -44,6 +46,7 @@ final class CertificateSelector {
             List<String> addresses,
             boolean dedicated,
             boolean selfSigned,
+            boolean fromCluster,
             Instant begins,
             Instant expires) {
         /** @param onlyFor null for all names in the certificate */
@@ -57,6 +60,7 @@ final class CertificateSelector {
                     TlsIdentity.addresses(certificate),
                     onlyFor != null,
                     SelfSignedCertificate.isOne(certificate),
+                    CertificateAuthority.isShared(certificate),
                     certificate.getNotBefore().toInstant(),
                     certificate.getNotAfter().toInstant());
         }
@@ -74,8 +78,9 @@ final class CertificateSelector {
                 .filter(one -> HostCertificate.isShared(one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        BinaryOperator<Loaded> better =
-                BinaryOperator.maxBy(Comparator.comparing(this::isValid).thenComparing(Loaded::expires));
+        BinaryOperator<Loaded> better = BinaryOperator.maxBy(Comparator.comparing(this::isValid)
+                .thenComparing(one -> !one.fromCluster())
+                .thenComparing(Loaded::expires));
         first.names().forEach(name -> byName.put(name, first));
         for (Loaded other : this.others.values()) {
             if (shared.contains(other)) {

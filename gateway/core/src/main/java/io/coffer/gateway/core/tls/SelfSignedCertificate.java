@@ -88,6 +88,13 @@ final class SelfSignedCertificate {
                 && valid.equals(VALID.plus(BACKDATED));
     }
 
+    /** Whether this class has made it before a time. */
+    static boolean wasMadeBefore(X509Certificate certificate, Instant time) {
+        return isOne(certificate)
+                && resemblesOne(certificate)
+                && certificate.getNotBefore().toInstant().plus(BACKDATED).isBefore(time);
+    }
+
     static byte[] pem(String type, byte[] content) throws IOException {
         StringWriter text = new StringWriter();
         try (PemWriter writer = new PemWriter(text)) {

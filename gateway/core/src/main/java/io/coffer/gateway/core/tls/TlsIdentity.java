@@ -21,6 +21,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -105,6 +106,31 @@ public final class TlsIdentity implements TlsSource {
                         known.expires());
             }
         }
+        return make(directory, hosts, now);
+    }
+
+    /**
+     * Replaces a result of {@link #loadOrMake} if it was made before a switch of the keys, because an intruder may have its key.
+     *
+     * @param switched the time of that switch, which may be ahead of this host's clock
+     */
+    public TlsIdentity madeSince(Instant switched, SmallFiles directory, List<String> hosts) throws IOException {
+        synchronized (TlsIdentity.class) {
+            // Certificates count whole seconds.
+            Instant earliest = switched.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+            if (!SelfSignedCertificate.wasMadeBefore(certificate(), earliest)) {
+                return this;
+            }
+            TlsIdentity stored = load(directory, CERTIFICATE_FILE, KEY_FILE);
+            if (!stored.equals(this)) {
+                return stored;
+            }
+            LOG.info("generating a new self-signed certificate after the switch, which clients must then trust");
+            return make(directory, hosts, earliest);
+        }
+    }
+
+    private static TlsIdentity make(SmallFiles directory, List<String> hosts, Instant now) throws IOException {
         TlsIdentity made = SelfSignedCertificate.make(hosts, now);
         directory.createDirectories("");
         directory.replace(KEY_FILE, made.key);

@@ -9,20 +9,16 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Hosts;
-import io.coffer.gateway.core.tls.HostCertificate;
-import io.coffer.gateway.core.tls.TlsIdentity;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -32,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,12 +44,13 @@ public final class AddressWatch implements Measured {
 
     private final MetricSet metrics = new MetricSet();
     private final Signal wanted = new Signal();
-    private final AtomicLong certificateChanges = new AtomicLong();
+
     private final Parts parts;
+    private final IssuedCertificates certificates;
     private final NamedValue<SharedAddresses, RequestException> value;
 
     private volatile SharedAddresses known = SharedAddresses.NONE;
-    private volatile List<HostCertificate> certificates = List.of();
+
     private volatile Optional<InetAddress> listen = Optional.empty();
     private volatile @Nullable AddressSignal signal;
     private volatile Set<String> held = Set.of();
@@ -72,6 +68,7 @@ public final class AddressWatch implements Measured {
 
     public AddressWatch(Parts parts) {
         this.parts = parts;
+        this.certificates = new IssuedCertificates(parts.metadata(), parts.sealer());
         this.value = SharedAddresses.stored(parts.metadata());
         metrics.include(new AddressMetrics(() -> known, address -> held.contains(address)));
     }
@@ -123,7 +120,7 @@ public final class AddressWatch implements Measured {
         if (own != null) {
             own.follow(shared.addresses().isEmpty() ? shared : report(self, shared));
         }
-        loadCertificates(shared);
+        certificates.load(shared);
     }
 
     private SharedAddresses report(NodeId self, SharedAddresses shared)
@@ -156,39 +153,8 @@ public final class AddressWatch implements Measured {
                 : value.update(current -> current.map(change)).value();
     }
 
-    private void loadCertificates(SharedAddresses shared) throws RequestException, GeneralSecurityException {
-        List<HostCertificate> found = new ArrayList<>();
-        if (!shared.equals(SharedAddresses.NONE)) {
-            certificate(ValueNames.SHARED_CERTIFICATE, HostCertificate.SHARED).ifPresent(found::add);
-        }
-        for (String host : shared.hosts()) {
-            certificate(ValueNames.SHARED_HOST_CERTIFICATE + host, HostCertificate.SHARED + " " + host)
-                    .ifPresent(found::add);
-        }
-        if (!found.equals(certificates)) {
-            certificates = List.copyOf(found);
-            certificateChanges.incrementAndGet();
-        }
-    }
-
-    private Optional<HostCertificate> certificate(String valueName, String label)
-            throws RequestException, GeneralSecurityException {
-        ByteBuffer sealed =
-                NamedValue.ofBytes(parts.metadata(), valueName).read().value();
-        if (!sealed.hasRemaining()) {
-            return Optional.empty();
-        }
-        byte[] pem = parts.sealer().open(valueName, sealed);
-        return Optional.of(new HostCertificate(label, null, new TlsIdentity(pem, pem)));
-    }
-
-    public List<HostCertificate> certificates() {
+    public IssuedCertificates certificates() {
         return certificates;
-    }
-
-    /** Rises whenever {@link #certificates} have changed. */
-    public long certificateChanges() {
-        return certificateChanges.get();
     }
 
     /** The reason why an address cannot become a shared one, as far as this host can tell. */

@@ -150,8 +150,10 @@ public enum AlarmKind {
     REPLICATION_LEAVES_SITES(Severity.WARNING),
     /** The last [order of a certificate by ACME](docs/deploy/acme.md#when-an-order-fails) has failed. */
     CERTIFICATE_ORDER_FAILED(Severity.WARNING),
-    /** A certificate expires within 14 days, or the cluster's authority within 180. */
+    /** A certificate expires within 14 days, or the cluster's authority within 180, although its renewal begins a year before. */
     CERTIFICATE_EXPIRING(Severity.WARNING),
+    /** A renewal has ended, and clients see the certificates and host keys from before it until the [switch](docs/reference/setup.md#the-switch-after-a-renewal). */
+    CERTIFICATE_SWITCH_DUE(Severity.WARNING),
     /** [Events that a target always refuses](docs/reference/events-and-reports.md#events-that-a-target-always-refuses) wait to be resent or discarded. */
     EVENTS_SET_ASIDE(Severity.WARNING),
     /**

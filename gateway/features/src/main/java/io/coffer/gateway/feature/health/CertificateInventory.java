@@ -8,6 +8,9 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.renewal.Renewal;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.trust.ClientTrust;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.acme.AcmeLedger;
 import io.coffer.gateway.feature.domain.Domain;
@@ -31,12 +34,19 @@ public final class CertificateInventory {
     private final MetadataService metadata;
     private final Domains domains;
     private final AcmeLedger acme;
+    private final Supplier<ClusterKey> key;
+    private final NamedValue<ClientTrust, RequestException> trust;
     private final Supplier<Optional<X509Certificate>> authority;
     private final List<Supplier<List<KnownCertificate>>> sources = new CopyOnWriteArrayList<>();
     private volatile @Nullable NodeId self;
 
     public CertificateInventory(
-            MetadataService metadata, Domains domains, Supplier<Optional<X509Certificate>> authority) {
+            MetadataService metadata,
+            Domains domains,
+            Supplier<Optional<X509Certificate>> authority,
+            Supplier<ClusterKey> key) {
+        this.key = key;
+        this.trust = ClientTrust.stored(metadata);
         this.metadata = metadata;
         this.domains = domains;
         this.acme = new AcmeLedger(metadata);
@@ -96,10 +106,32 @@ public final class CertificateInventory {
                         KnownCertificate.Kind.AUTHORITY,
                         "cluster authority",
                         certificate.getNotAfter().toInstant())));
+        ClientTrust forClients = trust.read().value();
+        if (forClients.hasFormerAuthority()) {
+            all.add(new KnownCertificate(
+                    KnownCertificate.Kind.FORMER_AUTHORITY,
+                    "former authority",
+                    forClients
+                            .authorities()
+                            .getFirst()
+                            .certificate()
+                            .getNotAfter()
+                            .toInstant()));
+        }
         all.sort(Comparator.comparingLong(KnownCertificate::expiresMillis)
                 .thenComparing(KnownCertificate::node)
                 .thenComparing(KnownCertificate::name));
         return all;
+    }
+
+    /** Whether a renewal has ended, and clients still see the certificates or host keys from before it. */
+    boolean awaitsSwitch() throws RequestException {
+        return trust.read().value().awaitsSwitch(key.get())
+                && Renewal.stored(metadata)
+                        .read()
+                        .value()
+                        .filter(Renewal::isRunning)
+                        .isEmpty();
     }
 
     private static List<KnownCertificate> parse(String report, String node) {

@@ -269,6 +269,7 @@ public final class ClusterHealth implements Measured {
                 groups.encryption(),
                 dataservers.withChecks(jobs.reports(map), map, now),
                 parts.certificates().all(map),
+                parts.certificates().awaitsSwitch(),
                 Capacity.of(
                         disks,
                         dataservers.disks(),

@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param groupSize the members that a metadata group should have if there are enough metaservers
  * @param copied whether every directory of a single-node deployment has a copy of the metadata; true in a cluster
  * @param overdueLock the oldest of the new locks that have waited too long; null if none has
+ * @param awaitsSwitch whether clients still see the certificates or host keys from before a finished renewal
  * @param classes empty in a store with one disk class
  * @param tierLosses by the names of storage classes
  */
@@ -69,6 +70,7 @@ public record Findings(
         EncryptionStatus encryption,
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
+        boolean awaitsSwitch,
         Capacity capacity,
         List<ClassUse> classes,
         List<QuotaUse> quotasAtSoftLevel,

@@ -24,6 +24,7 @@ public record KnownCertificate(
         DOMAIN,
         NODE,
         AUTHORITY,
+        FORMER_AUTHORITY,
         ACME
     }
 

@@ -48,6 +48,7 @@ final class UpkeepAlarms {
         found.quotasAtSoftLevel().forEach(rules::quota);
         found.outgrownBuckets().forEach(rules::outgrown);
         found.certificates().forEach(rules::certificate);
+        rules.overlap();
         found.jobs().forEach(rules::jobs);
         rules.upgrade();
         return rules.alarms;
@@ -192,6 +193,20 @@ final class UpkeepAlarms {
                         + " --off'. Otherwise move a part of its objects to another bucket."));
     }
 
+    private void overlap() {
+        if (found.awaitsSwitch()) {
+            boolean hasRoots =
+                    found.certificates().stream().anyMatch(one -> one.kind() == KnownCertificate.Kind.FORMER_AUTHORITY);
+            alarms.add(
+                    AlarmKind.CERTIFICATE_SWITCH_DUE.of(
+                            "certificates for clients",
+                            "Clients still recognise the store by keys from before the renewal. Anybody who has copied those can impersonate it.",
+                            hasRoots
+                                    ? "Give all clients the output of 'coffer admin certificate authority'. Then run 'coffer admin certificate switch'."
+                                    : "Run 'coffer admin certificate switch'. Then give clients the new self-signed certificate and SFTP host keys, if they use those."));
+        }
+    }
+
     private void certificate(KnownCertificate certificate) {
         String subject = certificate.name() + (certificate.node().isEmpty() ? "" : " on " + certificate.node());
         String day = Wording.day(certificate.expiresMillis());
@@ -200,7 +215,10 @@ final class UpkeepAlarms {
                 "Replace its files, which are read again within seconds. A restart renews a self-signed certificate.";
             case DOMAIN -> "Give the domain a new certificate with 'coffer admin domain set-certificate'.";
             case NODE -> "Check the node's log and clock, because its automatic renewal has failed.";
-            case AUTHORITY -> "Plan the move to a new cluster, because nodes cannot connect without a valid authority.";
+            case AUTHORITY ->
+                "Its automatic renewal has not finished, and nodes cannot connect without it. Run 'coffer admin secrets status' to see why.";
+            case FORMER_AUTHORITY ->
+                "Check the metaservers' logs, because the automatic switch to the new authority has failed.";
             case ACME -> "Remove the cause of the failed order, and retry it with 'coffer admin certificate renew'.";
         };
         if (!certificate.lastError().isEmpty()) {

@@ -18,11 +18,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.apache.sshd.common.AttributeRepository;
 import org.apache.sshd.common.cipher.BuiltinCiphers;
 import org.apache.sshd.common.compression.BuiltinCompressions;
 import org.apache.sshd.common.file.nonefs.NoneFileSystemFactory;
 import org.apache.sshd.common.io.nio2.Nio2ServiceFactoryFactory;
-import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.mac.BuiltinMacs;
 import org.apache.sshd.common.signature.BuiltinSignatures;
 import org.apache.sshd.common.util.threads.NoCloseExecutor;
@@ -44,6 +45,9 @@ public final class SftpServer implements AutoCloseable, Measured {
     private static final Duration LOGIN_TIME = Duration.ofMinutes(1);
     private static final Duration IDLE_TIME = Duration.ofMinutes(10);
 
+    private static final AttributeRepository.AttributeKey<List<KeyPair>> HOST_KEYS =
+            new AttributeRepository.AttributeKey<>();
+
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final SshServer ssh = SshServer.setUpDefaultServer();
     private final MetricSet metrics = new MetricSet();
@@ -60,15 +64,16 @@ public final class SftpServer implements AutoCloseable, Measured {
             AuditLog audit,
             InstantSource clock) {}
 
-    /** Opens the port. */
-    public SftpServer(InetSocketAddress address, List<KeyPair> hostKeys, Parts parts) throws IOException {
+    /** Opens the port. Each connection keeps the host keys with which it began. */
+    public SftpServer(InetSocketAddress address, Supplier<List<KeyPair>> hostKeys, Parts parts) throws IOException {
         SshConnections connections = new SshConnections(parts, (int) MemoryBudget.PROCESS.buffers(PLACES));
         SessionMemory.Pools memory = SessionMemory.Pools.of(Runtime.getRuntime().maxMemory());
         metrics.include(connections);
         metrics.include(memory);
         ssh.setHost(address.getHostString());
         ssh.setPort(address.getPort());
-        ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys));
+        ssh.setKeyPairProvider(session ->
+                session == null ? hostKeys.get() : session.computeAttributeIfAbsent(HOST_KEYS, _ -> hostKeys.get()));
         // Logins wait for the metadata and for hashes, which would stall the library's few threads.
         ssh.setIoServiceFactoryFactory(new Nio2ServiceFactoryFactory(() -> new NoCloseExecutor(threads)));
         ssh.addSessionListener(connections);

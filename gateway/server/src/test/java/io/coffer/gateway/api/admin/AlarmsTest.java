@@ -29,6 +29,7 @@ import io.coffer.common.metadata.tier.TierCommand;
 import io.coffer.common.metadata.tier.TierQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.placement.MemberSizes;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.feature.durability.Losses;
 import io.coffer.gateway.feature.durability.ProtectionPlan;
 import io.coffer.gateway.feature.durability.Tolerance;
@@ -39,6 +40,7 @@ import io.coffer.gateway.feature.health.KnownCertificate;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
 import io.coffer.metaserver.memory.Interceptor;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -413,7 +415,8 @@ final class AlarmsTest extends AdminFixture {
     @Test
     void theCertificateOfAnotherGatewayExpires() throws Exception {
         Instant end = clock.instant().plus(Duration.ofDays(15));
-        CertificateInventory other = new CertificateInventory(metadata, domains, Optional::empty);
+        CertificateInventory other =
+                new CertificateInventory(metadata, domains, Optional::empty, () -> ClusterKey.make(new SecureRandom()));
         other.include(() -> List.of(new KnownCertificate(KnownCertificate.Kind.TLS, "s3.example.com", end)));
         other.report(GATEWAY);
         expect();

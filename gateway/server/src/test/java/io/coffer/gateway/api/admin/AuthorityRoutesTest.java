@@ -4,26 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.renewal.Renewal;
+import io.coffer.common.renewal.RenewalStep;
+import io.coffer.common.rpc.ConstrainedAuthority;
 import io.coffer.common.rpc.TestAuthority;
+import io.coffer.common.trust.ClientTrust;
 import io.coffer.gateway.api.admin.monitoring.ScrapeRoutes;
 import io.coffer.gateway.core.http.server.HttpServer;
 import io.coffer.gateway.core.tls.TestTls;
 import io.coffer.gateway.core.tls.TlsIdentity;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 final class AuthorityRoutesTest extends AdminFixture {
     private static final String PATH = "/v1/constrained-authority";
+
+    private static final String SWITCH = "/v1/certificates/switch";
 
     private final TestAuthority cluster = new TestAuthority();
 
@@ -33,9 +42,60 @@ final class AuthorityRoutesTest extends AdminFixture {
     }
 
     private String issue() throws Exception {
-        String pem = cluster.authority().constrainedTo(List.of("store-1"));
-        group.given().document(ValueNames.CONSTRAINED_AUTHORITY, StandardCharsets.UTF_8.encode(pem));
-        return pem;
+        return store(cluster).roots();
+    }
+
+    private ClientTrust store(TestAuthority... authorities) throws Exception {
+        List<ConstrainedAuthority> all = new ArrayList<>();
+        for (TestAuthority one : authorities) {
+            all.add(new ConstrainedAuthority(one.authority().certificate(), List.of())
+                    .permitting(List.of(List.of("store-1")), new SecureRandom()));
+        }
+        ClientTrust trust = ClientTrust.NONE.with(all);
+        group.given().document(ValueNames.CLIENT_TRUST, trust.encode());
+        return trust;
+    }
+
+    private boolean isSwitchWanted() {
+        return ClientTrust.decode(
+                        group.document(ValueNames.CLIENT_TRUST).orElseThrow().value())
+                .switchWanted();
+    }
+
+    private void renewalAt(RenewalStep step) throws Exception {
+        Renewal renewal = new Renewal(
+                UUID.randomUUID(),
+                Renewal.Scope.CLUSTER,
+                new NodeId(UUID.randomUUID()),
+                "",
+                List.of(),
+                step,
+                "",
+                0,
+                0,
+                0);
+        group.given().document(ValueNames.RENEWAL, renewal.encode());
+    }
+
+    @Test
+    void theSwitchIsOrderedOnlyAfterARenewalAndAnAlarmAsksForIt() throws Exception {
+        authority = Optional.of(cluster.authority().certificate());
+        group.upgraded();
+        issue();
+        assertThat(ok("POST", SWITCH, "").path("authority").asBoolean()).isFalse();
+
+        String both = store(cluster, new TestAuthority()).roots();
+        renewalAt(RenewalStep.RESEAL);
+        refused(run("POST", SWITCH, ""), 409, "RenewalRunning");
+        assertThat(isSwitchWanted()).isFalse();
+
+        renewalAt(RenewalStep.DONE);
+        assertThat(ok("GET", "/v1/health", "").toString()).contains("CERTIFICATE_SWITCH_DUE");
+        assertThat(ok("GET", PATH, "").path("certificate").asString()).isEqualTo(both);
+        assertThat(ok("POST", SWITCH, "").path("authority").asBoolean()).isTrue();
+        assertThat(isSwitchWanted()).isTrue();
+        assertThat(ok("GET", "/v1/certificates/pins", "").path("overlap").asBoolean())
+                .isTrue();
     }
 
     private String lines(String program) {
@@ -68,6 +128,7 @@ final class AuthorityRoutesTest extends AdminFixture {
         assertThat(lines("proxmox") + lines("veeam")).doesNotContain("fingerprint", "thumbprint");
 
         group.upgraded();
+        List<String> roots = issue().lines().toList();
         byte[] sha256 = MessageDigest.getInstance("SHA-256").digest(shared.getEncoded());
         byte[] sha1 = MessageDigest.getInstance("SHA-1").digest(shared.getEncoded());
         assertThat(lines("proxmox"))
@@ -75,11 +136,20 @@ final class AuthorityRoutesTest extends AdminFixture {
                 .contains(" --fingerprint " + HexFormat.ofDelimiter(":").formatHex(sha256) + "\n");
         assertThat(lines("veeam")).endsWith("thumbprint is " + HexFormat.of().formatHex(sha1));
         assertThat(lines("proxmox") + lines("veeam")).doesNotContain("BEGIN CERTIFICATE", "ca-certificates");
-        assertThat(lines("restic")).contains("BEGIN CERTIFICATE");
+        assertThat(List.of(
+                        lines("restic"),
+                        lines("rclone"),
+                        ok("POST", "/v1/scrape-config", "{}").path("authority").asString()))
+                .allSatisfy(text -> assertThat(text)
+                        .contains(roots)
+                        .doesNotContain(ScrapeRoutes.pem(authority.get())
+                                .lines()
+                                .toList()
+                                .get(1)));
     }
 
     @Test
-    void programsThatUseTheTrustOfTheSystemGetTheConstrainedCertificateInPlaceOfAnEarlierFile() throws Exception {
+    void untilAnUpgradeIsFinishedProgramsGetTheAuthorityItself() throws Exception {
         X509Certificate plain = cluster.authority().certificate();
         X509Certificate presented = cluster.node(Node.Role.GATEWAY).certificate();
         authority = Optional.of(plain);
@@ -91,12 +161,6 @@ final class AuthorityRoutesTest extends AdminFixture {
         assertThat(List.of(lines("proxmox"), lines("veeam")))
                 .allSatisfy(text -> assertThat(text).contains(plainLines).contains("upgrade finish"));
 
-        group.upgraded();
-        List<String> constrained = issue().lines().toList();
-        assertThat(List.of(lines("proxmox"), lines("veeam")))
-                .allSatisfy(text ->
-                        assertThat(text).contains(constrained).doesNotContain(plainLines.get(1), "upgrade finish"));
-        assertThat(lines("proxmox")).contains(file);
         assertThat(List.of(lines("restic"), lines("rclone")))
                 .allSatisfy(text -> assertThat(text).contains(plainLines));
     }

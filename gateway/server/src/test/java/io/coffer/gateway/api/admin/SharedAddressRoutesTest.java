@@ -7,7 +7,9 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.ConstrainedAuthority;
 import io.coffer.common.rpc.TestAuthority;
+import io.coffer.common.trust.ClientTrust;
 import io.coffer.gateway.core.tls.HostCertificate;
 import io.coffer.gateway.feature.address.AddressWatch;
 import java.security.SecureRandom;
@@ -49,16 +51,22 @@ final class SharedAddressRoutesTest extends AdminFixture {
         }
         SharedAddresses shared = SharedAddresses.NONE.named("s3.example.test").with("192.0.2.100", Optional.empty(), 0);
         group.given().document(ValueNames.SHARED_ADDRESSES, shared.encode());
+        ConstrainedAuthority roots = new ConstrainedAuthority(cluster.certificate(), List.of())
+                .permitting(List.of(List.of("s3.example.test"), List.of("192.0.2.100")), new SecureRandom());
+        group.given()
+                .document(
+                        ValueNames.CLIENT_TRUST,
+                        ClientTrust.NONE.with(List.of(roots)).encode());
         AddressWatch watch = gateway.sharedAddresses();
         NodeId self = new NodeId(new UUID(1, 2));
 
         var _ = watch.loadAndFollow(self);
         var _ = watch.loadAndFollow(self);
 
-        assertThat(watch.certificates())
+        assertThat(watch.certificates().shared())
                 .extracting(HostCertificate::label)
-                .containsExactly("shared address s3.example.test", "shared address 192.0.2.100");
-        assertThat(watch.certificateChanges()).isOne();
+                .containsExactly("shared address 192.0.2.100", "shared address s3.example.test");
+        assertThat(watch.certificates().changes()).isOne();
     }
 
     @Test

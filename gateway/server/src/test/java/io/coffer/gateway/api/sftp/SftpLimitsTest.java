@@ -72,7 +72,7 @@ class SftpLimitsTest {
         s3.ok("PUT", "/box", "");
         server = new SftpServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                HostKeys.ofCluster(new Sealer(new byte[32], new SecureRandom())),
+                () -> HostKeys.ofCluster(new Sealer(new byte[32], new SecureRandom())),
                 store.gateway.sftp());
         ssh.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         ssh.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);

@@ -3,9 +3,11 @@ package io.coffer.gateway.api.admin.monitoring;
 import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.common.trust.ClientTrust;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.inspect.Scrapes;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
@@ -19,7 +21,7 @@ public final class ScrapeRoutes {
     private ScrapeRoutes() {}
 
     /**
-     * @param authority the certificate of the cluster's authority in PEM; empty in a single-node deployment
+     * @param authority the cluster's roots for clients in PEM; empty in a single-node deployment
      * @param limited whether this process serves metrics only to listed addresses
      */
     record ScrapeConfig(
@@ -52,8 +54,14 @@ public final class ScrapeRoutes {
                                 request.flag("newToken")
                                         ? scrapes.token().replace()
                                         : scrapes.token().current(),
-                                authority.get().map(ScrapeRoutes::pem).orElse(""),
+                                roots(parts, authority.get()),
                                 limited)));
+    }
+
+    /** Until an upgrade is finished, gateways present their node certificates, which only the authority itself verifies. */
+    private static String roots(AdminParts parts, Optional<X509Certificate> authority) throws RequestException {
+        String roots = ClientTrust.stored(parts.metadata()).read().value().roots();
+        return roots.isEmpty() ? authority.map(ScrapeRoutes::pem).orElse("") : roots;
     }
 
     public static String pem(X509Certificate certificate) {

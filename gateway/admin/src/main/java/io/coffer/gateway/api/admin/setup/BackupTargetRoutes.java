@@ -316,7 +316,7 @@ public record BackupTargetRoutes(
                 addresses.s3(headers),
                 region,
                 presented == null ? null : own,
-                AuthorityRoutes.stored(parts.metadata()),
+                lasts ? AuthorityRoutes.stored(parts.metadata()) : "",
                 lasts ? presented : null);
     }
 

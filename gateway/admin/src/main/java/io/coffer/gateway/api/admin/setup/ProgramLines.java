@@ -21,14 +21,14 @@ final class ProgramLines {
 
     /**
      * @param authority the cluster's, if clients have to trust it at this address
-     * @param constrained its constrained certificate in PEM; empty until an upgrade is finished
-     * @param pinned the certificate at this address, if the authority has issued it and never replaces it
+     * @param roots those that verify it for clients, in PEM; empty until an upgrade is finished
+     * @param pinned the certificate at this address, if the authority has issued it and only a switch replaces it
      */
     record Endpoint(
             String address,
             String region,
             @Nullable X509Certificate authority,
-            String constrained,
+            String roots,
             @Nullable X509Certificate pinned) {}
 
     private ProgramLines() {}
@@ -41,20 +41,23 @@ final class ProgramLines {
         boolean pins = at.pinned() != null && (program == KeyPurpose.PROXMOX || program == KeyPurpose.VEEAM);
         return authority == null || pins
                 ? own
-                : Stream.concat(trusting(program, authority, at.constrained()).stream(), own.stream())
+                : Stream.concat(trusting(program, authority, at.roots()).stream(), own.stream())
                         .toList();
     }
 
     /**
-     * Programs that have only the trust store of the whole system, and nothing to pin, get the constrained certificate. The others get the plain one, which also covers later names.
-     * The name of the file depends only on the cluster, so that a new certificate replaces an earlier one.
+     * Proxmox and Veeam have only the trust store of the whole system, which they need until an upgrade is finished and they can pin. The name of the file
+     * depends only on the cluster, so that new roots replace earlier ones.
      */
-    private static List<String> trusting(KeyPurpose program, X509Certificate authority, String constrained) {
-        String pem = ScrapeRoutes.pem(authority);
-        String name = "coffer-%08x".formatted(pem.hashCode());
+    private static List<String> trusting(KeyPurpose program, X509Certificate authority, String roots) {
+        String pem = roots.isEmpty() ? ScrapeRoutes.pem(authority) : roots;
+        String name = "coffer-%08x"
+                .formatted((roots.isEmpty()
+                                ? pem
+                                : authority.getSubjectX500Principal().getName())
+                        .hashCode());
         String file = "\"$HOME/." + name + ".pem\"";
-        String forSystem = constrained.isEmpty() ? pem : constrained;
-        Stream<String> warning = constrained.isEmpty() ? Stream.of(UNCONSTRAINED) : Stream.empty();
+        Stream<String> warning = roots.isEmpty() ? Stream.of(UNCONSTRAINED) : Stream.empty();
         return switch (program) {
             // restic reads the first variable only since its version 0.16.
             case RESTIC -> List.of(writing(pem, file), "export RESTIC_CACERT=" + file + " SSL_CERT_FILE=" + file);
@@ -63,14 +66,14 @@ final class ProgramLines {
                 Stream.concat(
                                 warning,
                                 Stream.of(
-                                        writing(forSystem, "/usr/local/share/ca-certificates/" + name + ".crt"),
+                                        writing(pem, "/usr/local/share/ca-certificates/" + name + ".crt"),
                                         "update-ca-certificates"))
                         .toList();
             default ->
                 Stream.concat(
                                 warning,
                                 ("Trusted root:  save this certificate as " + name
-                                                + ".crt, and import it on the backup server\n" + forSystem)
+                                                + ".crt, and import it on the backup server\n" + pem)
                                         .lines())
                         .toList();
         };
@@ -115,10 +118,7 @@ final class ProgramLines {
                                 quoted(region),
                                 accessKey,
                                 secretKey,
-                                pinned == null
-                                        ? ""
-                                        : " --fingerprint "
-                                                + HexFormat.ofDelimiter(":").formatHex(digest("SHA-256", pinned)));
+                                pinned == null ? "" : " --fingerprint " + fingerprint(pinned));
                 yield List.of(
                         "proxmox-backup-manager s3 endpoint update %1$s 2> /dev/null || proxmox-backup-manager s3 endpoint create %1$s"
                                 .formatted(options),
@@ -136,9 +136,17 @@ final class ProgramLines {
                                         "Bucket:        " + bucket),
                                 Stream.ofNullable(pinned)
                                         .map(one -> "Certificate:   accept it in the wizard if its thumbprint is "
-                                                + HexFormat.of().formatHex(digest("SHA-1", one))))
+                                                + thumbprint(one)))
                         .toList();
         };
+    }
+
+    static String fingerprint(X509Certificate certificate) {
+        return HexFormat.ofDelimiter(":").formatHex(digest("SHA-256", certificate));
+    }
+
+    static String thumbprint(X509Certificate certificate) {
+        return HexFormat.of().formatHex(digest("SHA-1", certificate));
     }
 
     private static byte[] digest(String algorithm, X509Certificate certificate) {
