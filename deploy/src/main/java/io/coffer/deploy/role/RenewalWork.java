@@ -29,6 +29,7 @@ public record RenewalWork(Gateway gateway) {
 
     /** The step CREDENTIALS. */
     public void replaceCredentials(Prepared prepared) throws Exception {
+        gateway.credentialRenewal().run(prepared.rootAccessKey(), prepared.rootSecretKey());
         backups().replaceSecrets(prepared.recoveryKey());
     }
 

@@ -5,11 +5,14 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.CloseStack;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.value.SystemGroup;
 import io.coffer.common.relay.Relay;
+import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.LiveClusterKey;
@@ -30,7 +33,9 @@ import io.coffer.deploy.role.GatewayEndpoints;
 import io.coffer.deploy.role.GatewayRole;
 import io.coffer.deploy.role.KeyChecks;
 import io.coffer.deploy.role.MetaserverRole;
+import io.coffer.deploy.role.RenewalWork;
 import io.coffer.deploy.role.RoleContext;
+import io.coffer.gateway.access.identity.RootPairs;
 import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStoreException;
@@ -81,6 +86,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private final AuditTrail auditTrail;
     private final LiveClusterKey key;
     private final DirectoryDrains drains;
+    private final StoreRenewal renewal;
 
     /** Whether this start is a failover that has found no other directory, so that a further one for a drain would not either. */
     private final boolean stayed;
@@ -211,14 +217,12 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                             home,
                             Relay.NONE,
                             Optional::empty,
-                            RenewalDesk.NONE),
+                            this::prepareRenewal),
                     new GatewayRole.Health(
                             () -> MetaserverRole.notReady(meta).or(declared::notReady), drains::hasAllCopies));
             this.auditTrail = gateway.audit();
             auditTrail.mirrorWith(audit::follow);
-            if (gateway.gateway().rootPairs().offer(ready.root().id(), root.accessKey(), root.secretKey())) {
-                storeKeys.noteRoot(root);
-            }
+            offerRoot(gateway.gateway().rootPairs(), ready.root().id(), storeKeys);
             if (accepted.lostKey()) {
                 replaceLostKeys(gateway);
             }
@@ -250,7 +254,9 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             resources.add(MetadataMarks.start(meta, directories.all()));
             directories.founded();
             metaserver.startBackups(gateway, paths, storeKeys::belongings, StoreRestore::verify);
+            this.renewal = new StoreRenewal(context, storeKeys, copies, new RenewalWork(gateway.gateway()));
             this.endpoints = gateway.listen(storeKeys.files(), AbsentDirectory::withDeadline);
+            resources.add(context.scheduler().start(renewal.job()));
             declared.apply(context, gateway.gateway(), key.get());
             gateway.logStartNotes();
             // Last, because a start that fails is repeated with the same records.
@@ -265,6 +271,24 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 directories.undoFounding();
             }
         }
+    }
+
+    /** A directory that was away during a renewal may have brought the former pair, which the present one then replaces. */
+    private void offerRoot(RootPairs pairs, AccountId account, StoreKeys keys)
+            throws RefusedException, RequestException, IOException {
+        if (pairs.offer(account, root.accessKey(), root.secretKey())) {
+            keys.noteRoot(root);
+            return;
+        }
+        Optional<RootCredentials> kept =
+                KeyFiles.read(keys.files(), RootCredentials.FILE).flatMap(RootCredentials::parse);
+        if (kept.isPresent() && pairs.isEnded(kept.get().secretKey())) {
+            KeyChecks.currentRoot(metadata.client(), key.get()).ifPresent(keys::noteRoot);
+        }
+    }
+
+    private RenewalDesk.Prepared prepareRenewal(List<Renewal.Member> trusted) throws IOException {
+        return renewal.prepare(trusted);
     }
 
     private StoreKeys openKeys(

@@ -90,6 +90,13 @@ final class StoreKeys {
                     .isPresent();
         }
 
+        /** A drive that failed during a renewal may have the needed version only as a prepared one. */
+        private ClusterKey promoteNeeded(ClusterKey key) {
+            return key.versions().stream()
+                    .filter(version -> KeyVersions.has(version, neededVersion))
+                    .reduce(key, KeyVersions::sealingWith);
+        }
+
         private Start withAnyVersion() {
             return new Start(holder, others, found, isConfigured, "");
         }
@@ -160,7 +167,7 @@ final class StoreKeys {
                         candidates,
                         one -> start.accepts(one) && checks.isClusterKey(one),
                         one -> checks.countOpened(ClusterKey.of(one)))
-                .map(chosen -> KeyVersions.complete(ClusterKey.of(chosen), candidates))
+                .map(chosen -> start.promoteNeeded(KeyVersions.complete(ClusterKey.of(chosen), candidates)))
                 .orElseThrow(() -> new StartException(start.found().whyLost()
                         + ". Without the key, all objects and access keys are lost;"
                         + " --accept-lost-key starts the store without them"));
@@ -279,8 +286,9 @@ final class StoreKeys {
         key = key.with(version);
     }
 
-    /** Has every later start seal with a prepared version, which must be durable in all places. */
+    /** Has every later start seal with a prepared version, which must be durable in all places. The live key opens with it from now on, because backups need it too. */
     void promote(ClusterKey version) {
+        live.set(live.get().with(version));
         key = KeyVersions.sealingWith(key, version);
     }
 

@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.backup.LocalStores;
 import io.coffer.deploy.backup.RestoreOptions;
 import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.hardware.FakeHost;
@@ -24,6 +26,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** A store on three file systems with a generated root pair. The table of mounts is empty, so the system place counts on any file system. */
 @Tag(Suite.STORAGE)
@@ -198,6 +202,40 @@ final class SharedKeyTest {
             requireRoot(server, drives.getFirst());
         }
         requireNoSecrets(key);
+    }
+
+    @Test
+    void aRenewalSharesTheNewKeyAndSealsTheNewRootPair() throws Exception {
+        try (CofferServer server = start(drives, AcceptedLosses.NONE)) {
+            root = server.madeCredentials().orElseThrow();
+            try (AdminClient admin = admin(server)) {
+                JsonNode prepared = admin.post(Map.of(), "secrets", "renewal");
+                admin.send("POST", Map.of("id", prepared.path("id").asString()), "secrets", "renewal", "confirm");
+                root = new RootCredentials(
+                        prepared.path("rootAccessKey").asString(),
+                        prepared.path("rootSecretKey").asString(),
+                        false);
+            }
+            try (AdminClient admin = admin(server)) {
+                await().atMost(PATIENCE)
+                        .ignoreException(AdminFailure.class)
+                        .until(() -> admin.get("secrets")
+                                .at("/renewal/step")
+                                .asString()
+                                .equals("DONE"));
+            }
+        }
+        ClusterKey key = ClusterKey.of(found(drives).candidates().getFirst());
+        assertThat(key.sealing()).isNotEqualTo(key.first());
+        requireNoSecrets(key.sealing().bytes());
+        for (Path drive : drives) {
+            KeyFiles withFormerKey = new KeyFiles(
+                    RealFileSystem.at(drive.resolve("keys")), key.first().sealer(new SecureRandom()), _ -> true);
+            assertThat(withFormerKey.isUnopenable(RootCredentials.FILE)).isTrue();
+        }
+        try (CofferServer server = start(drives.subList(2, 3), new AcceptedLosses(true, false))) {
+            requireRoot(server, drives.getLast());
+        }
     }
 
     private void requireNoSecrets(byte[] key) throws IOException {

@@ -188,6 +188,14 @@ final class StoreKeysTest {
     }
 
     @Test
+    void aPreparedVersionSealsIfTheMetadataNeedIt() throws Exception {
+        ClusterKey version = ClusterKey.make(random);
+        save(key.with(version), "b");
+        neededVersion = KeyVersions.fingerprint(version);
+        assertThat(start(checks).live().get().sealing()).isEqualTo(version);
+    }
+
+    @Test
     void twoRenewalsOfOneKeyAreCombinedAndThatOfTheMetadataSeals() throws Exception {
         ClusterKey other = ClusterKey.make(random);
         ClusterKey own = ClusterKey.make(random);
@@ -211,7 +219,7 @@ final class StoreKeysTest {
         assertThat(keys.clusterKey().versions()).containsExactly(key, abandoned, version);
         assertThat(keys.belongings()).containsEntry("keys/cluster.key", key.bytes());
         keys.promote(version);
-        assertThat(arrange(keys).live().get()).isEqualTo(key);
+        assertThat(arrange(keys).live().get()).isEqualTo(key.with(version));
         keys.usePromoted();
         assertThat(keys.live().get())
                 .isEqualTo(key.with(version).sealingWithNewest())
