@@ -16,6 +16,7 @@ public final class ValueNames {
     public static final String CLIENT_TRUST = listed("client-trust");
     public static final String DEFAULT_POLICY = listed("default-policy");
     public static final String ROOT_PAIRS = listed("root-pairs");
+    public static final String EXPOSED_SECRETS = listed("exposed-secrets");
     public static final String METRICS_TOKEN = listed("metrics-token");
     public static final String KEY_STORE = listed("key-store");
     public static final String KEY_USERS = listed("key-users");

@@ -58,7 +58,7 @@ final class AccessLayer {
     final ClientAddresses addresses;
     final AccountKeys accounts;
     final RootPairs rootPairs;
-    final CredentialRenewal credentialRenewal;
+    
     final KeystoneLogins cloud;
     final WorkRights work;
     final Issuers issuers;
@@ -103,7 +103,7 @@ final class AccessLayer {
         addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains(), hosts::sharedName);
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
         rootPairs = new RootPairs(metadata, parts.sealer());
-        credentialRenewal = new CredentialRenewal(metadata, identities, parts.sealer(), clock, Thread::sleep);
+        
         cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
         issuers = new Issuers(metadata, identities, clock);
         work = new WorkAuthorizer(new WorkAuthorizer.Parts(

@@ -1,5 +1,7 @@
 package io.coffer.gateway;
 
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes;
+import io.coffer.gateway.feature.exposure.ExposedSecrets;
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.account.AccountRoutes;
 import io.coffer.gateway.api.admin.backup.RecoveryKeyRoutes;
@@ -72,7 +74,7 @@ final class AdminRoutes {
             AccessLayer access,
             FeatureLayer features,
             Authenticator authenticator,
-            S3Bridge bridge) {
+            S3Bridge bridge, ExposedSecrets exposed) {
         AdminParts admin = new AdminParts(
                 store.metadata,
                 store.bucketService,
@@ -204,7 +206,8 @@ final class AdminRoutes {
                 features.health,
                 features.pairs,
                 targets)));
-        routes.addAll(PriceRoutes.of(admin));
+        routes.addAll(new ExposureRoutes(exposed).routes());
+routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
         routes.addAll(DeliveryRoutes.of(admin, callers, access.addresses, features.domains, delivery));
         routes.add(OpenApi.route(routes, settings.version()));

@@ -1,5 +1,6 @@
 package io.coffer.gateway;
 
+import io.coffer.gateway.feature.exposure.ExposedSecrets;
 import static io.coffer.gateway.core.http.FrontEnd.firstOf;
 import static io.coffer.gateway.core.http.FrontEnd.under;
 import static io.coffer.gateway.core.http.FrontEnd.when;
@@ -78,6 +79,7 @@ final class ApiLayer {
     final S3Service s3;
     final S3Bridge bridge;
     final SwiftService swift;
+final ExposedSecrets exposed;
     final SftpServer.Parts sftp;
     final Serving serving;
     final HealthService health;
@@ -108,6 +110,7 @@ final class ApiLayer {
         s3 = s3();
         bridge = new S3Bridge(s3);
         swift = swift();
+exposed = new SecretSources(parts, store, access, features, swift).exposed();
         sftp = new SftpServer.Parts(
                 bridge,
                 new SftpLogins(access.identities, access.federation, parts.clock()),
@@ -347,6 +350,6 @@ final class ApiLayer {
                         new ScrapeService(features.scrapes),
                         features.health::outage,
                         parts.clock()),
-                AdminRoutes.of(settings, parts, store, access, features, authenticator, bridge));
+                AdminRoutes.of(settings, parts, store, access, features, authenticator, bridge, exposed));
     }
 }

@@ -86,6 +86,7 @@ import java.util.random.RandomGenerator;
 public final class Gateway implements Measured {
     private final MetricSet metrics = new MetricSet();
     private final Sources sources;
+private final CredentialRenewal credentialRenewal;
     private final Resealing resealing;
 
     final StoreLayer store;
@@ -175,6 +176,7 @@ public final class Gateway implements Measured {
         this.features = new FeatureLayer(settings, parts, store, access);
         this.api = new ApiLayer(settings, parts, store, access, features);
         this.sources = parts.federation();
+this.credentialRenewal = new CredentialRenewal(store.metadata, access.identities, parts.sealer(), parts.clock(), Thread::sleep, api.exposed::noteRenewal);
         this.resealing =
                 new Resealing(new Resealer(store.metadata, parts.sealer().sealer()), store, access, features, api);
         List.of(
@@ -303,7 +305,7 @@ public final class Gateway implements Measured {
     }
 
     public CredentialRenewal credentialRenewal() {
-        return access.credentialRenewal;
+        return credentialRenewal;
     }
 
     /** Returns the handler of the admin address, which also serves metrics and health. */

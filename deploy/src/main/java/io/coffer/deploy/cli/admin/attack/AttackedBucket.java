@@ -315,28 +315,7 @@ final class AttackedBucket {
     }
 
     private String newKey(File directory) throws AdminFailure {
-        String bucket = name.substring(name.indexOf(':') + 1);
-        JsonNode target = client.post(
-                Map.of(
-                        "bucket",
-                        bucket,
-                        "account",
-                        losses.path("ownerId").asString(),
-                        "program",
-                        losses.path("program").asString(),
-                        "existing",
-                        true),
-                "backup-targets");
-        target.path("warnings").forEach(warning -> admin.warn(name + ": " + warning.asString("")));
-        File file = new File(directory, bucket + '-' + target.path("accessKey").asString() + ".env");
-        try {
-            new SavedFile(file)
-                    .save(new ByteArrayInputStream(
-                            BackupTargetCommand.lines(target).getBytes(StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            throw new AdminFailure("the file " + file + " cannot be written: " + e.getMessage());
-        }
-        return "The new key of " + name + " is in " + file + ". Move that file to the backup machine once it is clean.";
+return new TargetKeys(admin, client, directory).give(name, losses.path("ownerId").asString(), losses.path("program").asString());
     }
 
     /** Returns whether it is still restored. An acknowledgement would otherwise hide the later losses. */

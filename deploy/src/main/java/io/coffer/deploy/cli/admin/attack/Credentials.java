@@ -275,13 +275,14 @@ final class Credentials {
                 path.toArray(String[]::new));
     }
 
-    /** A key is also new if it has a new secret. */
+    /** The time at which an item was created, or a key last got a new secret. */
+static Instant secretMade(JsonNode item) {
+return Stream.of(text(item, "created"), text(item, "rotated")).filter(time -> !time.isEmpty()).map(Instant::parse).max(Instant::compareTo).orElse(Instant.MIN);
+}
+
+/** A key is also new if it has a new secret. */
     private void addIfNew(Instant moment, JsonNode item, String name, Call call) {
-        Instant made = Stream.of(text(item, "created"), text(item, "rotated"))
-                .filter(time -> !time.isEmpty())
-                .map(Instant::parse)
-                .max(Instant::compareTo)
-                .orElse(Instant.MIN);
+        Instant made = secretMade(item);
         if (isSince(moment, made)) {
             String task = "disable " + name;
             calls.put(task, call);

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin.secrets;
 
+import io.coffer.deploy.cli.admin.attack.ReplaceKeysCommand;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
@@ -16,7 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "secrets",
         description = "Renew the secrets of the store after a break-in.",
-        synopsisSubcommandLabel = "COMMAND")
+        synopsisSubcommandLabel = "COMMAND",
+subcommands = ReplaceKeysCommand.class)
 public final class SecretsCommand extends Noun {
 
     @Command(

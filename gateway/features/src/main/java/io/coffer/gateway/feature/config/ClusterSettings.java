@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.config;
 
+import java.util.function.BiConsumer;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
@@ -97,6 +98,12 @@ public final class ClusterSettings {
         watch.follow();
         return ask(Set.of(Node.Role.GATEWAY, Node.Role.METASERVER), true);
     }
+
+
+/** Passes the key and the text of each stored secret that opens. */
+public void forEachSecret(BiConsumer<String, String> action) throws RequestException {
+stored.read().value().values().forEach((key, value) -> value.open(key, sealer).filter(_ -> value.sealed()).ifPresent(text -> action.accept(key, text)));
+}
 
     private SettingsSurvey ask(Set<Node.Role> roles, boolean refresh) {
         return SettingsSurvey.of(peers.ask(topic, peers.of(roles), _ -> new NodeSettings.Question(refresh)), map.get());

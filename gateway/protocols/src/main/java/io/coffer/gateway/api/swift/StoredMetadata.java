@@ -1,5 +1,7 @@
 package io.coffer.gateway.api.swift;
 
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -47,6 +49,19 @@ final class StoredMetadata {
             recent.forget(account.id());
         }
     }
+
+
+void forEachLinkKey(BiConsumer<String, String> action) throws RequestException {
+new Resealer(parts.metadata(), parts.sealer()).forEachId(ValueNames.ACCOUNT_SWIFT, id -> {
+AccountId account = new AccountId(id);
+secretsOf(value(account).read().value(), account).forEach(secret -> action.accept("account " + id, secret));
+});
+parts.bucketService().forEachWith(DocumentKind.SWIFT, bucket -> secretsOf(of(bucket), bucket.owner()).forEach(secret -> action.accept(bucket.qualifiedName(), secret)));
+}
+
+private Stream<String> secretsOf(Metadata metadata, AccountId account) {
+return metadata.keys().values().stream().flatMap(sealed -> LinkKey.open(sealed, account, parts.sealer()).stream()).map(LinkKey::secret);
+}
 
     private NamedValue<Metadata, RequestException> value(AccountId account) {
         return new NamedValue<>(

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.swift;
 
+import java.util.function.BiConsumer;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
@@ -88,6 +89,12 @@ public final class SwiftService implements ExchangeHandler, Measured {
                     .increment();
         }
     }
+
+
+/** Passes each key for temporary links, with the name of its account or container. */
+public void forEachLinkKey(BiConsumer<String, String> action) throws RequestException {
+new StoredMetadata(parts).forEachLinkKey(action);
+}
 
     private void route(Call call) throws RequestException, IOException {
         String path = call.parse();

@@ -42,7 +42,7 @@ final class CredentialRenewalTest extends FactorFixture {
         new CredentialRenewal(metadata, identities, sealer, clock, time -> {
                     now += time.toMillis();
                     inEachPause.run();
-                })
+}, () -> {})
                 .run(NEW_ROOT.id(), NEW_ROOT.secret());
     }
 

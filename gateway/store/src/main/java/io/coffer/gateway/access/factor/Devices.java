@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.factor;
 
+import java.util.function.Consumer;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.seal.Hmacs;
@@ -188,6 +189,11 @@ public final class Devices {
                         0,
                         16);
     }
+
+
+public void forEachActive(Consumer<Device> action) throws RequestException {
+new Resealer(metadata, sealer).forEachId(ValueNames.SECOND_FACTOR, holder -> active(holder).ifPresent(action));
+}
 
     private static String plain(String code) {
         return SecretText.strip(code).replace(" ", "").replace("-", "").toUpperCase(Locale.ROOT);

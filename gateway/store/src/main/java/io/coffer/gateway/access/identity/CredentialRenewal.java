@@ -42,6 +42,7 @@ public final class CredentialRenewal {
     private final RootPairs pairs;
     private final RootPasswords roots;
     private final Pause pause;
+private final Sequel sequel;
 
     /** Lets time pass. */
     @FunctionalInterface
@@ -49,8 +50,14 @@ public final class CredentialRenewal {
         void take(Duration time) throws InterruptedException;
     }
 
-    public CredentialRenewal(
-            MetadataService metadata, Identities identities, SecretSealer sealer, InstantSource clock, Pause pause) {
+    /** Runs when the intruder has lost his access. */
+@FunctionalInterface
+public interface Sequel {
+void run() throws RequestException;
+}
+
+public CredentialRenewal(
+            MetadataService metadata, Identities identities, SecretSealer sealer, InstantSource clock, Pause pause, Sequel sequel) {
         this.metadata = metadata;
         this.identities = identities;
         this.sealer = sealer;
@@ -58,6 +65,7 @@ public final class CredentialRenewal {
         this.pairs = new RootPairs(metadata, sealer);
         this.roots = new RootPasswords(metadata, clock);
         this.pause = pause;
+this.sequel = sequel;
     }
 
     /** Makes a pair the root key, and returns when no gateway accepts any former credential of an operator. Idempotent. */
@@ -70,6 +78,7 @@ public final class CredentialRenewal {
             for (int round = 0; round < MAX_ROUNDS; round++) {
                 pause.take(CACHE_LIFE);
                 if (!sweep.run(false)) {
+sequel.run();
                     return;
                 }
             }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.identity;
 
+import java.util.function.BiConsumer;
+import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.Account;
@@ -73,6 +75,19 @@ public final class Passwords {
             return PasswordHash.of(password, random);
         }
     }
+
+
+/** Passes the passwords of all but the cluster's operators, each with the ARN of its owner. */
+public void forEachOfClients(BiConsumer<String, Password> action) throws RequestException {
+String root = secrets.metadata().read(new IdentityQuery.FindAccount("root")).account().id().value();
+secrets.resealer().forEachId(ValueNames.ACCOUNT_ROOT_PASSWORD, id -> roots.find(new AccountId(id)).filter(_ -> !id.equals(root)).ifPresent(password -> action.accept("arn:aws:iam::" + id + ":root", password)));
+entities.forEachUser(user -> {
+Password password = user.password();
+if (password != null && !user.operator().isOfCluster()) {
+action.accept(user.arn(), password);
+}
+});
+}
 
     private Password stored(Caller caller, String given, boolean resetRequired) throws RequestException {
         return secrets.seal(new Password(hash(caller, given), clock.millis(), resetRequired, 0, 0, 0));

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.remote;
 
+import java.util.function.BiConsumer;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -89,6 +90,18 @@ public final class Remotes implements AutoCloseable {
         RemoteClient known = clients.get(name);
         return known == null ? 0 : known.remote().bytesPerSecond();
     }
+
+
+/** Passes the name and the secret key of each remote whose secret opens. */
+public void forEachSecret(BiConsumer<String, String> action) throws RequestException {
+for (Remote remote : all()) {
+try {
+action.accept(remote.name(), secretKeyOf(remote));
+} catch (RemoteException _) {
+// It is of no use to this cluster either.
+}
+}
+}
 
     private static Optional<Remote> named(List<Remote> remotes, String name) {
         return remotes.stream().filter(remote -> remote.name().equals(name)).findFirst();
