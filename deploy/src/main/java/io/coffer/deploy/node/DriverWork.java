@@ -3,6 +3,7 @@ package io.coffer.deploy.node;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
@@ -75,11 +76,8 @@ final class DriverWork implements RenewalDriver.Work {
                         context.clock(),
                         context.random()),
                 this);
-        Job expiry = Job.every(JobKind.AUTHORITY_EXPIRY, EXPIRY_CHECKS, () -> {
-                    if (leads.getAsBoolean()) {
-                        renewIfExpiring(driver);
-                    }
-                })
+        Job expiry = Job.every(JobKind.AUTHORITY_EXPIRY, EXPIRY_CHECKS, () -> renewIfExpiring(driver))
+                .forLeaderOf(() -> leads.getAsBoolean() ? List.of(GroupId.SYSTEM) : List.of())
                 .firstAfter(Duration.ZERO)
                 .wokenBy(parts.node.mapChanged());
         context.resources().add(context.scheduler().start(List.of(driver.job(), expiry)));

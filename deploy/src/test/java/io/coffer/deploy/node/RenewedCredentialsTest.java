@@ -1,36 +1,37 @@
 package io.coffer.deploy.node;
 
-import java.util.Map;
-import java.util.List;
-import java.util.stream.Stream;
-import io.coffer.gateway.access.auth.RequestSigner;
-import java.io.IOException;
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.deploy.cli.admin.client.HostDefaults;
-import io.coffer.deploy.cli.admin.AdminCommand;
-import io.coffer.deploy.config.RootCredentials;
-import tools.jackson.databind.JsonNode;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import io.coffer.common.suite.Suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.Suite;
+import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.admin.client.HostDefaults;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Root on a host renews the secrets against a thief with the root key, and then replaces the access keys. */
 @Tag(Suite.FEATURES)
 final class RenewedCredentialsTest {
-    private static final RootCredentials STOLEN = new RootCredentials(SmallCluster.ACCESS_KEY, SmallCluster.SECRET_KEY, false);
+    private static final RootCredentials STOLEN =
+            new RootCredentials(SmallCluster.ACCESS_KEY, SmallCluster.SECRET_KEY, false);
 
     @TempDir
     private Path directory;
@@ -45,7 +46,11 @@ final class RenewedCredentialsTest {
             cluster = started;
             Files.writeString(
                     directory.resolve(HostDefaults.FILE),
-                    new HostDefaults("http://" + cluster.adminAddresses().getFirst(), "", directory.resolve("meta").toString()).text());
+                    new HostDefaults(
+                                    "http://" + cluster.adminAddresses().getFirst(),
+                                    "",
+                                    directory.resolve("meta").toString())
+                            .text());
             STOLEN.save(RealFileSystem.portable(directory.resolve("meta/keys").toString()));
             RootCredentials backup = keyOf(json(STOLEN, "backup-target office --for rclone --quota 2MiB"));
             RootCredentials reader = keyOf(json(STOLEN, "key create --account root --purpose read --bucket office"));
@@ -60,11 +65,12 @@ final class RenewedCredentialsTest {
             RootCredentials root = kept("root");
             cluster.stopFirst();
             cluster.startMetaserver();
-            
+
             assertThat(run(STOLEN, "key list").code()).isNotZero();
             assertThat(json(root, "key list").findValuesAsString("accessKey")).doesNotContain(STOLEN.accessKey());
 
-            assertThat(run(root, "secrets replace-keys").out()).contains(backup.accessKey() + " of root, and give a new one to office");
+            assertThat(run(root, "secrets replace-keys").out())
+                    .contains(backup.accessKey() + " of root, and give a new one to office");
             await().until(() -> list(backup) == 200);
             json(root, "secrets replace-keys --yes");
             await().until(() -> list(backup) == 403 && list(reader) == 403);
@@ -74,14 +80,17 @@ final class RenewedCredentialsTest {
     }
 
     private RootCredentials kept(String file) throws IOException {
-        return RootCredentials.parse(Files.readAllBytes(directory.resolve("meta/keys/" + file))).orElseThrow();
+        return RootCredentials.parse(Files.readAllBytes(directory.resolve("meta/keys/" + file)))
+                .orElseThrow();
     }
 
     private RootCredentials savedKey() throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
-            List<Path> files = all.filter(file -> file.toString().endsWith(".env")).toList();
+            List<Path> files =
+                    all.filter(file -> file.toString().endsWith(".env")).toList();
             assertThat(files).hasSize(1);
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.getFirst()))).isEqualTo("rw-------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.getFirst())))
+                    .isEqualTo("rw-------");
             return Pattern.compile("access_key_id=(\\S+) secret_access_key=(\\S+)")
                     .matcher(Files.readString(files.getFirst()))
                     .results()
@@ -97,7 +106,8 @@ final class RenewedCredentialsTest {
     }
 
     private static RootCredentials keyOf(JsonNode made) {
-        return new RootCredentials(made.path("accessKey").asString(), made.path("secretKey").asString(), false);
+        return new RootCredentials(
+                made.path("accessKey").asString(), made.path("secretKey").asString(), false);
     }
 
     private JsonNode json(@Nullable RootCredentials key, String command) {

@@ -16,7 +16,6 @@ import io.coffer.gateway.access.federation.KeystoneLogins;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.grants.KnownAccounts;
 import io.coffer.gateway.access.identity.AccountKeys;
-import io.coffer.gateway.access.identity.CredentialRenewal;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.NamedPrincipals;
 import io.coffer.gateway.access.identity.RootPairs;
@@ -58,7 +57,7 @@ final class AccessLayer {
     final ClientAddresses addresses;
     final AccountKeys accounts;
     final RootPairs rootPairs;
-    
+
     final KeystoneLogins cloud;
     final WorkRights work;
     final Issuers issuers;
@@ -103,7 +102,7 @@ final class AccessLayer {
         addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains(), hosts::sharedName);
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
         rootPairs = new RootPairs(metadata, parts.sealer());
-        
+
         cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
         issuers = new Issuers(metadata, identities, clock);
         work = new WorkAuthorizer(new WorkAuthorizer.Parts(

@@ -1,7 +1,5 @@
 package io.coffer.gateway;
 
-import io.coffer.gateway.api.admin.safeguard.ExposureRoutes;
-import io.coffer.gateway.feature.exposure.ExposedSecrets;
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.account.AccountRoutes;
 import io.coffer.gateway.api.admin.backup.RecoveryKeyRoutes;
@@ -43,6 +41,7 @@ import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.OpenApi;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.safeguard.ApprovalRoutes;
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes;
 import io.coffer.gateway.api.admin.safeguard.HardeningRoutes;
 import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes;
 import io.coffer.gateway.api.admin.search.SearchRoutes;
@@ -59,6 +58,7 @@ import io.coffer.gateway.api.admin.usage.UsageRoutes;
 import io.coffer.gateway.api.bridge.S3Bridge;
 import io.coffer.gateway.feature.backuptarget.KnownTargets;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
+import io.coffer.gateway.feature.exposure.ExposedSecrets;
 import io.coffer.gateway.feature.hardening.Hardening;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,8 @@ final class AdminRoutes {
             AccessLayer access,
             FeatureLayer features,
             Authenticator authenticator,
-            S3Bridge bridge, ExposedSecrets exposed) {
+            S3Bridge bridge,
+            ExposedSecrets exposed) {
         AdminParts admin = new AdminParts(
                 store.metadata,
                 store.bucketService,
@@ -207,7 +208,7 @@ final class AdminRoutes {
                 features.pairs,
                 targets)));
         routes.addAll(new ExposureRoutes(exposed).routes());
-routes.addAll(PriceRoutes.of(admin));
+        routes.addAll(PriceRoutes.of(admin));
         routes.addAll(StatementRoutes.of(admin, reach, features.usageReports));
         routes.addAll(DeliveryRoutes.of(admin, callers, access.addresses, features.domains, delivery));
         routes.add(OpenApi.route(routes, settings.version()));

@@ -1,6 +1,5 @@
 package io.coffer.gateway;
 
-import io.coffer.gateway.feature.exposure.ExposedSecrets;
 import static io.coffer.gateway.core.http.FrontEnd.firstOf;
 import static io.coffer.gateway.core.http.FrontEnd.under;
 import static io.coffer.gateway.core.http.FrontEnd.when;
@@ -56,6 +55,7 @@ import io.coffer.gateway.core.switches.SigV2;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
+import io.coffer.gateway.feature.exposure.ExposedSecrets;
 import io.coffer.gateway.feature.health.PublicMetrics;
 import io.coffer.gateway.feature.inspect.RecentRequests;
 import io.coffer.gateway.feature.replication.link.ReplicaReceiver;
@@ -79,7 +79,7 @@ final class ApiLayer {
     final S3Service s3;
     final S3Bridge bridge;
     final SwiftService swift;
-final ExposedSecrets exposed;
+    final ExposedSecrets exposed;
     final SftpServer.Parts sftp;
     final Serving serving;
     final HealthService health;
@@ -110,7 +110,7 @@ final ExposedSecrets exposed;
         s3 = s3();
         bridge = new S3Bridge(s3);
         swift = swift();
-exposed = new SecretSources(parts, store, access, features, swift).exposed();
+        exposed = new SecretSources(parts, store, access, features, swift).exposed();
         sftp = new SftpServer.Parts(
                 bridge,
                 new SftpLogins(access.identities, access.federation, parts.clock()),

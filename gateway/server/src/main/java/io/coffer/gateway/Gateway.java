@@ -86,7 +86,7 @@ import java.util.random.RandomGenerator;
 public final class Gateway implements Measured {
     private final MetricSet metrics = new MetricSet();
     private final Sources sources;
-private final CredentialRenewal credentialRenewal;
+    private final CredentialRenewal credentialRenewal;
     private final Resealing resealing;
 
     final StoreLayer store;
@@ -176,7 +176,13 @@ private final CredentialRenewal credentialRenewal;
         this.features = new FeatureLayer(settings, parts, store, access);
         this.api = new ApiLayer(settings, parts, store, access, features);
         this.sources = parts.federation();
-this.credentialRenewal = new CredentialRenewal(store.metadata, access.identities, parts.sealer(), parts.clock(), Thread::sleep, api.exposed::noteRenewal);
+        this.credentialRenewal = new CredentialRenewal(
+                store.metadata,
+                access.identities,
+                parts.sealer(),
+                parts.clock(),
+                Thread::sleep,
+                api.exposed::noteRenewal);
         this.resealing =
                 new Resealing(new Resealer(store.metadata, parts.sealer().sealer()), store, access, features, api);
         List.of(

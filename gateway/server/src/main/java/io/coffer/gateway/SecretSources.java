@@ -1,35 +1,41 @@
 package io.coffer.gateway;
 
-import io.coffer.gateway.feature.exposure.IdentitySecrets;
-import io.coffer.common.metadata.replica.RemoteBucket;
-import io.coffer.gateway.feature.health.KnownCertificate;
-import java.util.List;
-import io.coffer.gateway.feature.exposure.SecretKind;
-import io.coffer.gateway.store.metadata.StoredSecrets;
-import io.coffer.gateway.feature.delivery.link.LinkBook;
-import io.coffer.gateway.store.kms.LocalRootKey;
-import java.util.function.BiConsumer;
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.gateway.api.swift.SwiftService;
-import io.coffer.gateway.core.error.RequestException;
-import java.util.stream.Collectors;
-import io.coffer.common.backup.job.BackupAgenda;
-import io.coffer.gateway.feature.exposure.ExposedSecrets;
-import io.coffer.common.backup.BackupException;
-import io.coffer.common.metadata.RefusedException;
-import java.util.Set;
 import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.delivery.link.LinkBook;
+import io.coffer.gateway.feature.exposure.ExposedSecrets;
+import io.coffer.gateway.feature.exposure.IdentitySecrets;
+import io.coffer.gateway.feature.exposure.SecretKind;
 import io.coffer.gateway.feature.exposure.SecretSource.Viewer;
+import io.coffer.gateway.feature.health.KnownCertificate;
+import io.coffer.gateway.store.kms.LocalRootKey;
+import io.coffer.gateway.store.metadata.StoredSecrets;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Finds the secrets of all layers that a renewal cannot replace. */
-record SecretSources(Gateway.Parts parts, StoreLayer store, AccessLayer access, FeatureLayer features, SwiftService swift) {
+record SecretSources(
+        Gateway.Parts parts, StoreLayer store, AccessLayer access, FeatureLayer features, SwiftService swift) {
     ExposedSecrets exposed() {
         return new ExposedSecrets(
                 store.metadata,
                 parts.sealer().sealer(),
                 parts.clock(),
-                List.of(new IdentitySecrets(access.identities, parts.clock()), this::ofServices, this::ofLinks, this::ofCertificates, this::ofEncryption, this::ofBackups));
+                List.of(
+                        new IdentitySecrets(access.identities, parts.clock()),
+                        this::ofServices,
+                        this::ofLinks,
+                        this::ofCertificates,
+                        this::ofEncryption,
+                        this::ofBackups));
     }
 
     private void ofServices(Viewer viewer) throws RequestException {
@@ -38,14 +44,22 @@ record SecretSources(Gateway.Parts parts, StoreLayer store, AccessLayer access, 
         features.events.targets().forEachSecret(as(SecretKind.EVENT_TARGETS, viewer));
         features.clusterSettings.forEachSecret(as(SecretKind.SETTINGS, viewer));
         new StoredSecrets(store.metadata, parts.sealer().sealer()).forEachHook(as(SecretKind.PURGE_HOOKS, viewer));
-        viewer.dated(SecretKind.METRICS_TOKEN, "Prometheus", features.scrapes.token().replacedMillis());
+        viewer.dated(
+                SecretKind.METRICS_TOKEN, "Prometheus", features.scrapes.token().replacedMillis());
     }
 
     private void ofLinks(Viewer viewer) throws RequestException {
         store.bucketService.forEachWith(DocumentKind.DELIVERY, bucket -> {
-            LinkBook book = LinkBook.readable(bucket, store.documents, parts.sealer().sealer());
-            book.keys().values().forEach(key -> viewer.dated(SecretKind.DELIVERY_LINKS, bucket.qualifiedName(), key.createdMillis()));
-            book.links().values().forEach(link -> viewer.dated(SecretKind.DELIVERY_LINKS, bucket.qualifiedName(), link.createdMillis()));
+            LinkBook book =
+                    LinkBook.readable(bucket, store.documents, parts.sealer().sealer());
+            book.keys()
+                    .values()
+                    .forEach(key ->
+                            viewer.dated(SecretKind.DELIVERY_LINKS, bucket.qualifiedName(), key.createdMillis()));
+            book.links()
+                    .values()
+                    .forEach(link ->
+                            viewer.dated(SecretKind.DELIVERY_LINKS, bucket.qualifiedName(), link.createdMillis()));
         });
         swift.forEachLinkKey(as(SecretKind.SWIFT_LINK_KEYS, viewer));
     }
@@ -53,10 +67,13 @@ record SecretSources(Gateway.Parts parts, StoreLayer store, AccessLayer access, 
     /** The expiry tells a certificate from its successor. */
     private void ofCertificates(Viewer viewer) throws RequestException {
         for (KnownCertificate one : features.health.certificates().all(store.maps.get())) {
-boolean isRenewed = one.kind() == KnownCertificate.Kind.NODE || one.kind() == KnownCertificate.Kind.AUTHORITY;
-if (!isRenewed && one.expiresMillis() != 0) {
-viewer.undated(
-                        one.kind() == KnownCertificate.Kind.ACME ? SecretKind.ACME_CERTIFICATES : SecretKind.CERTIFICATES,
+            boolean isRenewed =
+                    one.kind() == KnownCertificate.Kind.NODE || one.kind() == KnownCertificate.Kind.AUTHORITY;
+            if (!isRenewed && one.expiresMillis() != 0) {
+                viewer.undated(
+                        one.kind() == KnownCertificate.Kind.ACME
+                                ? SecretKind.ACME_CERTIFICATES
+                                : SecretKind.CERTIFICATES,
                         one.node().isEmpty() ? one.name() : one.name() + " of " + one.node(),
                         one.name() + '\n' + one.expiresMillis());
             }
@@ -81,10 +98,13 @@ viewer.undated(
             if (agenda.stopped()) {
                 viewer.dated(SecretKind.BACKUP_PASSPHRASE, "the stopped backups", 0);
             } else {
-                agenda.schedule().map(BackupSchedule::order).ifPresent(order -> viewer.undated(SecretKind.BACKUP_PASSPHRASE, "the schedule", order.key()));
+                agenda.schedule()
+                        .map(BackupSchedule::order)
+                        .ifPresent(order -> viewer.undated(SecretKind.BACKUP_PASSPHRASE, "the schedule", order.key()));
             }
         } catch (BackupException e) {
-            throw new RequestException(RequestError.SERVICE_UNAVAILABLE, "The backups cannot be read: " + e.getMessage());
+            throw new RequestException(
+                    RequestError.SERVICE_UNAVAILABLE, "The backups cannot be read: " + e.getMessage());
         }
     }
 

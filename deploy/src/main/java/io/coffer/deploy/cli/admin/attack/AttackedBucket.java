@@ -1,18 +1,13 @@
 package io.coffer.deploy.cli.admin.attack;
 
 import io.coffer.common.unit.DataSize;
-import io.coffer.deploy.cli.admin.bucket.BackupTargetCommand;
 import io.coffer.deploy.cli.admin.bucket.RollbackPlan;
 import io.coffer.deploy.cli.admin.bucket.RollbackWatch;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
-import io.coffer.deploy.cli.admin.client.SavedFile;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
-import java.io.ByteArrayInputStream;
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -315,7 +310,11 @@ final class AttackedBucket {
     }
 
     private String newKey(File directory) throws AdminFailure {
-return new TargetKeys(admin, client, directory).give(name, losses.path("ownerId").asString(), losses.path("program").asString());
+        return new TargetKeys(admin, client, directory)
+                .give(
+                        name,
+                        losses.path("ownerId").asString(),
+                        losses.path("program").asString());
     }
 
     /** Returns whether it is still restored. An acknowledgement would otherwise hide the later losses. */

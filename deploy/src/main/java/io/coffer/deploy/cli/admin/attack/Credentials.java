@@ -276,11 +276,15 @@ final class Credentials {
     }
 
     /** The time at which an item was created, or a key last got a new secret. */
-static Instant secretMade(JsonNode item) {
-return Stream.of(text(item, "created"), text(item, "rotated")).filter(time -> !time.isEmpty()).map(Instant::parse).max(Instant::compareTo).orElse(Instant.MIN);
-}
+    static Instant secretMade(JsonNode item) {
+        return Stream.of(text(item, "created"), text(item, "rotated"))
+                .filter(time -> !time.isEmpty())
+                .map(Instant::parse)
+                .max(Instant::compareTo)
+                .orElse(Instant.MIN);
+    }
 
-/** A key is also new if it has a new secret. */
+    /** A key is also new if it has a new secret. */
     private void addIfNew(Instant moment, JsonNode item, String name, Call call) {
         Instant made = secretMade(item);
         if (isSince(moment, made)) {

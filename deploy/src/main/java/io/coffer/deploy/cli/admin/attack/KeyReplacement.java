@@ -1,22 +1,23 @@
 package io.coffer.deploy.cli.admin.attack;
 
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.List;
-import java.time.Instant;
-import io.coffer.gateway.access.key.KeyPurpose;
-import io.coffer.deploy.cli.admin.shared.Confirmation;
-import io.coffer.deploy.cli.admin.client.AdminFailure;
-import java.util.HashMap;
-import tools.jackson.databind.JsonNode;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.deploy.cli.admin.client.AdminClient;
-import java.io.File;
-import io.coffer.gateway.api.admin.route.AdminRequest;
-import java.util.stream.Collectors;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
-import java.util.Set;
+import io.coffer.gateway.access.key.KeyPurpose;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import java.io.File;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
 /**
  * Disables the access keys whose secrets are older than the last renewal. A backup target gets its new key before it loses the old one, so an
  * interrupted run can be repeated.
@@ -64,7 +65,8 @@ public record KeyReplacement(Invocation admin, AdminClient client, String ownKey
         }
         steps.tell("The plan for the keys from before " + renewed + ":");
         keys.forEach(key -> steps.tell("  D" + key.task().substring(1) + '.'));
-        steps.tell("Their clients fail until they have a new key. To spare one, first give it a new secret with 'coffer admin key rotate'.\n");
+        steps.tell(
+                "Their clients fail until they have a new key. To spare one, first give it a new secret with 'coffer admin key rotate'.\n");
         if (dryRun) {
             return;
         }
@@ -82,7 +84,9 @@ public record KeyReplacement(Invocation admin, AdminClient client, String ownKey
         steps.take("end all old keys", () -> {
             int left = olderThan(moment).size();
             if (left > 0) {
-                throw new AdminFailure(left + " of them still work. Run 'coffer admin secrets replace-keys' again, or use 'coffer admin key disable'");
+                throw new AdminFailure(
+                        left
+                                + " of them still work. Run 'coffer admin secrets replace-keys' again, or use 'coffer admin key disable'");
             }
             return "No key from before the renewal works any more. To use one again, run 'coffer admin key rotate' and then 'coffer admin key enable'.\n"
                     + "An intruder may have made further keys with the old ones. 'coffer admin undo-attack --since TIME --dry-run' lists all that are newer.";
@@ -106,20 +110,22 @@ public record KeyReplacement(Invocation admin, AdminClient client, String ownKey
     }
 
     private List<OldKey> olderThan(Instant moment) throws AdminFailure {
-        Set<String> targets = client.list(LONG_PAGES, "backup-targets").valueStream()
+        Set<String> targets = client.list(LONG_PAGES, "backup-targets")
+                .valueStream()
                 .map(target -> text(target, "bucket"))
                 .collect(Collectors.toSet());
         Map<String, String> targetsByOwner = new HashMap<>();
-for (JsonNode bucket : client.list(LONG_PAGES, "buckets")) {
-String name = text(bucket, "name");
-if (targets.contains(name)) {
-targetsByOwner.put(text(bucket, "ownerId") + '/' + name.substring(name.indexOf(':') + 1), name);
-}
-}
-Map<String, JsonNode> accounts = new HashMap<>();
+        for (JsonNode bucket : client.list(LONG_PAGES, "buckets")) {
+            String name = text(bucket, "name");
+            if (targets.contains(name)) {
+                targetsByOwner.put(text(bucket, "ownerId") + '/' + name.substring(name.indexOf(':') + 1), name);
+            }
+        }
+        Map<String, JsonNode> accounts = new HashMap<>();
         client.list(LONG_PAGES, "accounts").forEach(account -> accounts.put(text(account, "accountId"), account));
         List<OldKey> keys = new ArrayList<>();
-        for (JsonNode key : client.list(Map.of("users", "true", "limit", Integer.toString(AdminRequest.MAX_LIMIT)), "keys")) {
+        for (JsonNode key :
+                client.list(Map.of("users", "true", "limit", Integer.toString(AdminRequest.MAX_LIMIT)), "keys")) {
             JsonNode account = accounts.get(text(key, "accountId"));
             if (account != null && isOld(key, moment)) {
                 keys.add(describe(key, account, targetsByOwner));
@@ -141,11 +147,13 @@ Map<String, JsonNode> accounts = new HashMap<>();
     }
 
     /** @param targets their full names, by the id of the owner, a slash and the bucket's own name */
-private static OldKey describe(JsonNode key, JsonNode account, Map<String, String> targets) {
+    private static OldKey describe(JsonNode key, JsonNode account, Map<String, String> targets) {
         String program = text(key, "reach");
-        
-        List<String> served = key.path("buckets").valueStream()
-                .filter(_ -> KeyPurpose.PROGRAMS.stream().anyMatch(one -> one.text().equals(program)))
+
+        List<String> served = key.path("buckets")
+                .valueStream()
+                .filter(_ ->
+                        KeyPurpose.PROGRAMS.stream().anyMatch(one -> one.text().equals(program)))
                 .flatMap(bucket -> Stream.ofNullable(targets.get(text(account, "accountId") + '/' + bucket.asString())))
                 .toList();
         String user = text(key, "user");

@@ -1,8 +1,8 @@
 package io.coffer.deploy.cli.admin.attack;
 
-import io.coffer.deploy.cli.admin.shared.Noun;
-import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Noun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -21,7 +21,11 @@ public final class ReplaceKeysCommand extends Noun {
     @Override
     public Integer call() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            return new KeyReplacement(admin, client, admin.connection().ownKey(AdminClient.REGION).accessKey()).run(dryRun, yes);
+            return new KeyReplacement(
+                            admin,
+                            client,
+                            admin.connection().ownKey(AdminClient.REGION).accessKey())
+                    .run(dryRun, yes);
         }
     }
 }

@@ -1,16 +1,16 @@
 package io.coffer.deploy.cli.admin.attack;
 
-import java.util.Map;
-import java.io.IOException;
-import java.io.File;
 import io.coffer.deploy.cli.admin.bucket.BackupTargetCommand;
-import io.coffer.deploy.cli.admin.shared.Invocation;
-import io.coffer.deploy.cli.admin.client.SavedFile;
-import io.coffer.deploy.cli.admin.client.AdminFailure;
-import java.nio.charset.StandardCharsets;
-import tools.jackson.databind.JsonNode;
 import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.client.SavedFile;
+import io.coffer.deploy.cli.admin.shared.Invocation;
 import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Gives backup targets new keys, in files that only their owner can read. */
 record TargetKeys(Invocation admin, AdminClient client, File directory) {

@@ -89,9 +89,9 @@ public final class UndoAttackCommand extends Noun {
             return report(steps);
         }
         File directory = admin.connection().workingDirectory();
-        if (!dryRun && buckets.stream().anyMatch(AttackedBucket::isTarget) ) {
-TargetKeys.requireWritable(directory);
-}
+        if (!dryRun && buckets.stream().anyMatch(AttackedBucket::isTarget)) {
+            TargetKeys.requireWritable(directory);
+        }
         credentials.printPlan(steps);
         buckets.forEach(bucket -> credentials.remainingFor(bucket).forEach(admin::warn));
         credentials.tasks().forEach(steps.report().putArray("credentials")::add);

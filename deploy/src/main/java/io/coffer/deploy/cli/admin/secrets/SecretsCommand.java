@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
         name = "secrets",
         description = "Renew the secrets of the store after a break-in.",
         synopsisSubcommandLabel = "COMMAND",
-subcommands = ReplaceKeysCommand.class)
+        subcommands = ReplaceKeysCommand.class)
 public final class SecretsCommand extends Noun {
 
     @Command(

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.config;
 
-import java.util.function.BiConsumer;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Checks, tests and stores changes of the cluster's settings, and asks all nodes for theirs. Thread-safe. */
@@ -99,11 +99,15 @@ public final class ClusterSettings {
         return ask(Set.of(Node.Role.GATEWAY, Node.Role.METASERVER), true);
     }
 
-
-/** Passes the key and the text of each stored secret that opens. */
-public void forEachSecret(BiConsumer<String, String> action) throws RequestException {
-stored.read().value().values().forEach((key, value) -> value.open(key, sealer).filter(_ -> value.sealed()).ifPresent(text -> action.accept(key, text)));
-}
+    /** Passes the key and the text of each stored secret that opens. */
+    public void forEachSecret(BiConsumer<String, String> action) throws RequestException {
+        stored.read()
+                .value()
+                .values()
+                .forEach((key, value) -> value.open(key, sealer)
+                        .filter(_ -> value.sealed())
+                        .ifPresent(text -> action.accept(key, text)));
+    }
 
     private SettingsSurvey ask(Set<Node.Role> roles, boolean refresh) {
         return SettingsSurvey.of(peers.ask(topic, peers.of(roles), _ -> new NodeSettings.Question(refresh)), map.get());

@@ -1,22 +1,21 @@
 package io.coffer.gateway.feature.exposure;
 
-import java.util.Map;
 import io.coffer.common.metadata.ValueNames;
-import java.util.List;
-import java.time.InstantSource;
-import java.util.TreeSet;
-import java.util.HexFormat;
-import java.util.EnumMap;
 import io.coffer.common.seal.Hmacs;
-import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.safeguard.JsonValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.common.metadata.RefusedException;
-import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import io.coffer.common.seal.Sealer;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Lists the secrets that are older than the last renewal, or all before the first. Those without a date are recognised by the hashes that the renewal
@@ -43,7 +42,10 @@ public final class ExposedSecrets {
             return new Exposed(
                     kind,
                     count + other.count,
-                    Stream.concat(names.stream(), other.names.stream()).distinct().limit(NAMES).toList());
+                    Stream.concat(names.stream(), other.names.stream())
+                            .distinct()
+                            .limit(NAMES)
+                            .toList());
         }
     }
 
@@ -51,7 +53,8 @@ public final class ExposedSecrets {
     public record Report(long renewedMillis, List<Exposed> kinds) {}
 
     public ExposedSecrets(MetadataService metadata, Sealer sealer, InstantSource clock, List<SecretSource> sources) {
-        this.stored = new JsonValue<>(metadata, ValueNames.EXPOSED_SECRETS, Snapshot.class, new Snapshot(0, false, Set.of()));
+        this.stored =
+                new JsonValue<>(metadata, ValueNames.EXPOSED_SECRETS, Snapshot.class, new Snapshot(0, false, Set.of()));
         this.sealer = sealer;
         this.clock = clock;
         this.sources = List.copyOf(sources);

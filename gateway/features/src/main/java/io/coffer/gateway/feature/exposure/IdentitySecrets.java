@@ -1,15 +1,14 @@
 package io.coffer.gateway.feature.exposure;
 
+import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.identity.AccessKeys;
+import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.key.OwnedKey;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.Page;
 import io.coffer.gateway.store.metadata.Pages;
-import io.coffer.gateway.core.error.RequestException;
 import java.time.InstantSource;
-import io.coffer.gateway.access.identity.AccessKeys;
-import io.coffer.common.metadata.identity.IdentityQuery;
-import io.coffer.gateway.access.identity.Identities;
-import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.identity.User;
-import io.coffer.gateway.access.key.OwnedKey;
 
 /** The access keys that work, the passwords and the devices, without those that every renewal ends. */
 public record IdentitySecrets(Identities identities, InstantSource clock) implements SecretSource {
@@ -20,19 +19,29 @@ public record IdentitySecrets(Identities identities, InstantSource clock) implem
                 viewer.dated(SecretKind.ACCESS_KEYS, owned.key().accessKey(), owned.secretMadeMillis());
             }
         });
-        identities.passwords().forEachOfClients((name, password) -> viewer.dated(SecretKind.PASSWORDS, name, password.createdMillis()));
-        identities.factors().devices().forEachActive(device -> viewer.undated(SecretKind.DEVICES, device.serial(), device.id()));
+        identities
+                .passwords()
+                .forEachOfClients(
+                        (name, password) -> viewer.dated(SecretKind.PASSWORDS, name, password.createdMillis()));
+        identities
+                .factors()
+                .devices()
+                .forEachActive(device -> viewer.undated(SecretKind.DEVICES, device.serial(), device.id()));
     }
 
     private Page<OwnedKey> keys(String after) throws RequestException {
         Page<AccessKeys.Listed> page = identities.keys().list(null, null, after, IdentityQuery.MAX_PAGE);
         return new Page<>(
-                OwnedKey.allOf(page.items(), identities.entities(), id -> identities.tenants().findAccount(id.value())),
+                OwnedKey.allOf(
+                        page.items(),
+                        identities.entities(),
+                        id -> identities.tenants().findAccount(id.value())),
                 page.next());
     }
 
     private static boolean isOfOperator(OwnedKey owned) {
         User user = owned.user();
-        return !owned.key().isLimited() && (user == null ? owned.account().root() : user.operator().isOfCluster());
+        return !owned.key().isLimited()
+                && (user == null ? owned.account().root() : user.operator().isOfCluster());
     }
 }

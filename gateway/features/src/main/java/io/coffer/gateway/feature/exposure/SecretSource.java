@@ -1,7 +1,7 @@
 package io.coffer.gateway.feature.exposure;
 
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.common.metadata.RefusedException;
+
 /** Goes through some of the secrets that the store holds. */
 @FunctionalInterface
 public interface SecretSource {

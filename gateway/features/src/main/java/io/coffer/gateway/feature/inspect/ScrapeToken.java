@@ -75,11 +75,10 @@ public final class ScrapeToken {
         return generation >= oldestValid;
     }
 
-
-/** The time at which all earlier tokens were last revoked; 0 for never. */
-public long replacedMillis() throws RequestException {
-return generation(stored.read().value());
-}
+    /** The time at which all earlier tokens were last revoked; 0 for never. */
+    public long replacedMillis() throws RequestException {
+        return generation(stored.read().value());
+    }
 
     private synchronized CompletableFuture<Boolean> refresh() {
         if (reading.isDone()) {

@@ -1,7 +1,5 @@
 package io.coffer.gateway.api.swift;
 
-import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -15,6 +13,8 @@ import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.metadata.Resealer;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Reads and changes the {@link Metadata} of accounts and containers. The caller has authorised the sender. Thread-safe. */
 final class StoredMetadata {
@@ -50,18 +50,23 @@ final class StoredMetadata {
         }
     }
 
+    void forEachLinkKey(BiConsumer<String, String> action) throws RequestException {
+        new Resealer(parts.metadata(), parts.sealer()).forEachId(ValueNames.ACCOUNT_SWIFT, id -> {
+            AccountId account = new AccountId(id);
+            secretsOf(value(account).read().value(), account).forEach(secret -> action.accept("account " + id, secret));
+        });
+        parts.bucketService()
+                .forEachWith(
+                        DocumentKind.SWIFT,
+                        bucket -> secretsOf(of(bucket), bucket.owner())
+                                .forEach(secret -> action.accept(bucket.qualifiedName(), secret)));
+    }
 
-void forEachLinkKey(BiConsumer<String, String> action) throws RequestException {
-new Resealer(parts.metadata(), parts.sealer()).forEachId(ValueNames.ACCOUNT_SWIFT, id -> {
-AccountId account = new AccountId(id);
-secretsOf(value(account).read().value(), account).forEach(secret -> action.accept("account " + id, secret));
-});
-parts.bucketService().forEachWith(DocumentKind.SWIFT, bucket -> secretsOf(of(bucket), bucket.owner()).forEach(secret -> action.accept(bucket.qualifiedName(), secret)));
-}
-
-private Stream<String> secretsOf(Metadata metadata, AccountId account) {
-return metadata.keys().values().stream().flatMap(sealed -> LinkKey.open(sealed, account, parts.sealer()).stream()).map(LinkKey::secret);
-}
+    private Stream<String> secretsOf(Metadata metadata, AccountId account) {
+        return metadata.keys().values().stream()
+                .flatMap(text -> LinkKey.open(text, account, parts.sealer()).stream())
+                .map(LinkKey::secret);
+    }
 
     private NamedValue<Metadata, RequestException> value(AccountId account) {
         return new NamedValue<>(

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.swift;
 
-import java.util.function.BiConsumer;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
@@ -21,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,11 +90,10 @@ public final class SwiftService implements ExchangeHandler, Measured {
         }
     }
 
-
-/** Passes each key for temporary links, with the name of its account or container. */
-public void forEachLinkKey(BiConsumer<String, String> action) throws RequestException {
-new StoredMetadata(parts).forEachLinkKey(action);
-}
+    /** Passes each key for temporary links, with the name of its account or container. */
+    public void forEachLinkKey(BiConsumer<String, String> action) throws RequestException {
+        new StoredMetadata(parts).forEachLinkKey(action);
+    }
 
     private void route(Call call) throws RequestException, IOException {
         String path = call.parse();

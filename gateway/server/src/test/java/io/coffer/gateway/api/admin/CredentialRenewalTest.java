@@ -39,10 +39,16 @@ final class CredentialRenewalTest extends FactorFixture {
     }
 
     private void renew(Runnable inEachPause) throws Exception {
-        new CredentialRenewal(metadata, identities, sealer, clock, time -> {
-                    now += time.toMillis();
-                    inEachPause.run();
-}, () -> {})
+        new CredentialRenewal(
+                        metadata,
+                        identities,
+                        sealer,
+                        clock,
+                        time -> {
+                            now += time.toMillis();
+                            inEachPause.run();
+                        },
+                        () -> {})
                 .run(NEW_ROOT.id(), NEW_ROOT.secret());
     }
 

@@ -1,21 +1,22 @@
 package io.coffer.gateway.api.admin;
 
-import io.coffer.gateway.store.remote.Remote;
-import io.coffer.gateway.access.auth.SecretSealer;
-import io.coffer.gateway.feature.exposure.ExposedSecrets;
-import io.coffer.common.metadata.value.NamedValue;
-import java.util.TreeMap;
-import io.coffer.gateway.Wiring;
-import java.util.Map;
-import java.util.List;
-import io.coffer.gateway.access.identity.RootPairs;
-import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.seal.ClusterKey;
-import tools.jackson.databind.JsonNode;
-import org.junit.jupiter.api.Test;
-import java.security.SecureRandom;
-import io.coffer.gateway.access.identity.CredentialRenewal;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.gateway.Wiring;
+import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.identity.CredentialRenewal;
+import io.coffer.gateway.access.identity.RootPairs;
+import io.coffer.gateway.feature.exposure.ExposedSecrets;
+import io.coffer.gateway.store.remote.Remote;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The list of the secrets that a renewal cannot replace. */
 final class ExposedSecretsTest extends FactorFixture {
@@ -30,13 +31,21 @@ final class ExposedSecretsTest extends FactorFixture {
     }
 
     /** The route would test the remote, so it is stored directly. */
-private void setRemote(String secret) throws Exception {
-remotes.put(remotes.sealed(new Remote("east", "https://east.invalid", "us-east-1", false, "", List.of(), 0, "K", ""), secret));
+    private void setRemote(String secret) throws Exception {
+        remotes.put(remotes.sealed(
+                new Remote("east", "https://east.invalid", "us-east-1", false, "", List.of(), 0, "K", ""), secret));
     }
 
     private void renew() throws Exception {
-        clusterKey.set(clusterKey.get().with(ClusterKey.make(new SecureRandom())).sealingWithNewest());
-        new CredentialRenewal(metadata, identities, sealer, clock, _ -> {}, Wiring.find(gateway, ExposedSecrets.class)::noteRenewal)
+        clusterKey.set(
+                clusterKey.get().with(ClusterKey.make(new SecureRandom())).sealingWithNewest());
+        new CredentialRenewal(
+                        metadata,
+                        identities,
+                        sealer,
+                        clock,
+                        _ -> {},
+                        Wiring.find(gateway, ExposedSecrets.class)::noteRenewal)
                 .run("NEWROOT", "new-root-secret");
         gateway.resealSecrets();
         use(new Key("NEWROOT", "new-root-secret", ""));
@@ -79,7 +88,8 @@ remotes.put(remotes.sealed(new Remote("east", "https://east.invalid", "us-east-1
         assertThat(call("GET secrets/exposed").path("renewed").asString()).startsWith("2023-11-14T22:13:20");
         assertThat(exposed()).doesNotContainKey("DEVICES");
 
-        new RootPairs(metadata, new SecretSealer(ClusterKey.of(new byte[32]).sealer(new SecureRandom()))).note("secret");
+        new RootPairs(metadata, new SecretSealer(ClusterKey.of(new byte[32]).sealer(new SecureRandom())))
+                .note("secret");
         assertThat(NamedValue.ofText(metadata, ValueNames.ROOT_PAIRS).read().value())
                 .isEqualTo("{\"given\":[\"9ae943dc8f3593839de4a421e02b34ad\"],\"ended\":[]}");
     }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.factor;
 
-import java.util.function.Consumer;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.seal.Hmacs;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -190,10 +190,10 @@ public final class Devices {
                         16);
     }
 
-
-public void forEachActive(Consumer<Device> action) throws RequestException {
-new Resealer(metadata, sealer).forEachId(ValueNames.SECOND_FACTOR, holder -> active(holder).ifPresent(action));
-}
+    public void forEachActive(Consumer<Device> action) throws RequestException {
+        new Resealer(metadata, sealer)
+                .forEachId(ValueNames.SECOND_FACTOR, holder -> active(holder).ifPresent(action));
+    }
 
     private static String plain(String code) {
         return SecretText.strip(code).replace(" ", "").replace("-", "").toUpperCase(Locale.ROOT);

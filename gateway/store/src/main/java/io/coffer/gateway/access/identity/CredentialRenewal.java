@@ -42,7 +42,7 @@ public final class CredentialRenewal {
     private final RootPairs pairs;
     private final RootPasswords roots;
     private final Pause pause;
-private final Sequel sequel;
+    private final Sequel sequel;
 
     /** Lets time pass. */
     @FunctionalInterface
@@ -51,13 +51,18 @@ private final Sequel sequel;
     }
 
     /** Runs when the intruder has lost his access. */
-@FunctionalInterface
-public interface Sequel {
-void run() throws RequestException;
-}
+    @FunctionalInterface
+    public interface Sequel {
+        void run() throws RequestException;
+    }
 
-public CredentialRenewal(
-            MetadataService metadata, Identities identities, SecretSealer sealer, InstantSource clock, Pause pause, Sequel sequel) {
+    public CredentialRenewal(
+            MetadataService metadata,
+            Identities identities,
+            SecretSealer sealer,
+            InstantSource clock,
+            Pause pause,
+            Sequel sequel) {
         this.metadata = metadata;
         this.identities = identities;
         this.sealer = sealer;
@@ -65,7 +70,7 @@ public CredentialRenewal(
         this.pairs = new RootPairs(metadata, sealer);
         this.roots = new RootPasswords(metadata, clock);
         this.pause = pause;
-this.sequel = sequel;
+        this.sequel = sequel;
     }
 
     /** Makes a pair the root key, and returns when no gateway accepts any former credential of an operator. Idempotent. */
@@ -78,7 +83,7 @@ this.sequel = sequel;
             for (int round = 0; round < MAX_ROUNDS; round++) {
                 pause.take(CACHE_LIFE);
                 if (!sweep.run(false)) {
-sequel.run();
+                    sequel.run();
                     return;
                 }
             }

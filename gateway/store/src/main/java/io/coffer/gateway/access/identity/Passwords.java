@@ -1,10 +1,9 @@
 package io.coffer.gateway.access.identity;
 
-import java.util.function.BiConsumer;
-import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Password;
@@ -20,6 +19,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -76,18 +76,26 @@ public final class Passwords {
         }
     }
 
-
-/** Passes the passwords of all but the cluster's operators, each with the ARN of its owner. */
-public void forEachOfClients(BiConsumer<String, Password> action) throws RequestException {
-String root = secrets.metadata().read(new IdentityQuery.FindAccount("root")).account().id().value();
-secrets.resealer().forEachId(ValueNames.ACCOUNT_ROOT_PASSWORD, id -> roots.find(new AccountId(id)).filter(_ -> !id.equals(root)).ifPresent(password -> action.accept("arn:aws:iam::" + id + ":root", password)));
-entities.forEachUser(user -> {
-Password password = user.password();
-if (password != null && !user.operator().isOfCluster()) {
-action.accept(user.arn(), password);
-}
-});
-}
+    /** Passes the passwords of all but the cluster's operators, each with the ARN of its owner. */
+    public void forEachOfClients(BiConsumer<String, Password> action) throws RequestException {
+        String root = secrets.metadata()
+                .read(new IdentityQuery.FindAccount("root"))
+                .account()
+                .id()
+                .value();
+        secrets.resealer()
+                .forEachId(
+                        ValueNames.ACCOUNT_ROOT_PASSWORD,
+                        id -> roots.find(new AccountId(id))
+                                .filter(_ -> !id.equals(root))
+                                .ifPresent(password -> action.accept("arn:aws:iam::" + id + ":root", password)));
+        entities.forEachUser(user -> {
+            Password password = user.password();
+            if (password != null && !user.operator().isOfCluster()) {
+                action.accept(user.arn(), password);
+            }
+        });
+    }
 
     private Password stored(Caller caller, String given, boolean resetRequired) throws RequestException {
         return secrets.seal(new Password(hash(caller, given), clock.millis(), resetRequired, 0, 0, 0));

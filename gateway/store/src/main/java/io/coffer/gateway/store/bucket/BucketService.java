@@ -110,8 +110,6 @@ public final class BucketService {
         }
     }
 
-
-
     /** Closes all partitions, and returns the fence. A closed partition is never split, so these are all that the bucket will have. */
     private long close(Bucket bucket, Set<Partition> closed) throws RefusedException, RequestException {
         // Closing an empty partition aborts its uploads and refuses its clients, so the others are looked at first.
@@ -207,15 +205,15 @@ public final class BucketService {
     }
 
     /** Passes the buckets that may have a document of a kind. */
-public void forEachWith(DocumentKind kind, Pages.Action<Bucket, RequestException> action) throws RequestException {
-Pages.forEach(pages(null), (Bucket bucket) -> {
-if (bucket.settings().revisionOf(kind) != 0) {
-action.accept(bucket);
-}
-});
-}
+    public void forEachWith(DocumentKind kind, Pages.Action<Bucket, RequestException> action) throws RequestException {
+        Pages.forEach(pages(null), (Bucket bucket) -> {
+            if (bucket.settings().revisionOf(kind) != 0) {
+                action.accept(bucket);
+            }
+        });
+    }
 
-public Pages.Source<Bucket, RuntimeException> pagesWithViews(AccountId owner) {
+    public Pages.Source<Bucket, RuntimeException> pagesWithViews(AccountId owner) {
         return pages(owner, true);
     }
 

@@ -1,11 +1,9 @@
 package io.coffer.gateway.store.metadata;
 
-import io.coffer.common.metadata.ValueNames;
-import java.util.function.BiConsumer;
-import java.util.List;
-import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.identity.Password;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
@@ -13,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
+import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -52,20 +52,20 @@ public record StoredSecrets(MetadataService metadata, Sealer sealer) {
         return hook.find() ? replaced(stored, hook, open(HOOK, hook.group())) : stored;
     }
 
-
-/** Passes the purge hooks of the cluster, the profiles and the tenants, each with the name of its layer. */
-public void forEachHook(BiConsumer<String, String> action) throws RequestException {
-Pages.Action<String, RequestException> ofLayer = name -> {
-Matcher hook = HOOK_VALUE.matcher(openLayer(NamedValue.ofText(metadata, name).read().value()));
-if (hook.find()) {
-action.accept(name, hook.group());
-}
-};
-ofLayer.accept(ValueNames.CLUSTER_SWITCHES);
-for (String prefix : List.of(ValueNames.PROFILE, ValueNames.TENANT_SWITCHES)) {
-resealer().forEachId(prefix, id -> ofLayer.accept(prefix + id));
-}
-}
+    /** Passes the purge hooks of the cluster, the profiles and the tenants, each with the name of its layer. */
+    public void forEachHook(BiConsumer<String, String> action) throws RequestException {
+        Pages.Action<String, RequestException> ofLayer = name -> {
+            Matcher hook = HOOK_VALUE.matcher(
+                    openLayer(NamedValue.ofText(metadata, name).read().value()));
+            if (hook.find()) {
+                action.accept(name, hook.group());
+            }
+        };
+        ofLayer.accept(ValueNames.CLUSTER_SWITCHES);
+        for (String prefix : List.of(ValueNames.PROFILE, ValueNames.TENANT_SWITCHES)) {
+            resealer().forEachId(prefix, id -> ofLayer.accept(prefix + id));
+        }
+    }
 
     private static String replaced(String lines, Matcher found, String value) {
         return lines.substring(0, found.start()) + value + lines.substring(found.end());

@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.remote;
 
-import java.util.function.BiConsumer;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -91,17 +91,16 @@ public final class Remotes implements AutoCloseable {
         return known == null ? 0 : known.remote().bytesPerSecond();
     }
 
-
-/** Passes the name and the secret key of each remote whose secret opens. */
-public void forEachSecret(BiConsumer<String, String> action) throws RequestException {
-for (Remote remote : all()) {
-try {
-action.accept(remote.name(), secretKeyOf(remote));
-} catch (RemoteException _) {
-// It is of no use to this cluster either.
-}
-}
-}
+    /** Passes the name and the secret key of each remote whose secret opens. */
+    public void forEachSecret(BiConsumer<String, String> action) throws RequestException {
+        for (Remote remote : all()) {
+            try {
+                action.accept(remote.name(), secretKeyOf(remote));
+            } catch (RemoteException _) {
+                // It is of no use to this cluster either.
+            }
+        }
+    }
 
     private static Optional<Remote> named(List<Remote> remotes, String name) {
         return remotes.stream().filter(remote -> remote.name().equals(name)).findFirst();

@@ -1,14 +1,14 @@
 package io.coffer.gateway.api.admin.safeguard;
 
-import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
-import java.util.List;
-import io.coffer.gateway.feature.exposure.SecretKind;
-import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.feature.exposure.ExposedSecrets;
-import io.coffer.common.metadata.RefusedException;
+import io.coffer.gateway.feature.exposure.SecretKind;
+import java.util.List;
+
 /** The route for the secrets that a renewal cannot replace. */
 public record ExposureRoutes(ExposedSecrets secrets) {
     public record ExposedKind(
@@ -19,7 +19,9 @@ public record ExposureRoutes(ExposedSecrets secrets) {
             String remedy) {}
 
     public record Exposure(
-            @Meaning("When the last renewal ended the credentials of operators; empty if there was none.") String renewed,
+            @Meaning("When the last renewal ended the credentials of operators; empty if there was none.")
+            String renewed,
+
             List<ExposedKind> items) {}
 
     public List<Route> routes() {
@@ -36,7 +38,12 @@ public record ExposureRoutes(ExposedSecrets secrets) {
         return new Exposure(
                 Times.textOrNever(report.renewedMillis()),
                 report.kinds().stream()
-                        .map(one -> new ExposedKind(one.kind(), one.kind().description(), one.count(), one.names(), one.kind().remedy()))
+                        .map(one -> new ExposedKind(
+                                one.kind(),
+                                one.kind().description(),
+                                one.count(),
+                                one.names(),
+                                one.kind().remedy()))
                         .toList());
     }
 }

@@ -93,18 +93,17 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
         buckets.resealAll(DocumentKind.DELIVERY, (bucket, book) -> resealer.bytes(sealedFor(bucket.id()), book));
     }
 
-
-/** Like {@link #of}, but a damaged book counts as empty, because none of its links works. */
-public static LinkBook readable(Bucket bucket, BucketDocuments documents, Sealer sealer) throws RequestException {
-try {
-return of(bucket, documents, sealer);
-} catch (RequestException e) {
-if (e.error() != RequestError.INTERNAL_ERROR) {
-throw e;
-}
-return EMPTY;
-}
-}
+    /** Like {@link #of}, but a damaged book counts as empty, because none of its links works. */
+    public static LinkBook readable(Bucket bucket, BucketDocuments documents, Sealer sealer) throws RequestException {
+        try {
+            return of(bucket, documents, sealer);
+        } catch (RequestException e) {
+            if (e.error() != RequestError.INTERNAL_ERROR) {
+                throw e;
+            }
+            return EMPTY;
+        }
+    }
 
     private static String sealedFor(BucketId bucket) {
         return "delivery-links/" + bucket.value();

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.event.sender;
 
-import java.util.function.BiConsumer;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
@@ -20,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -103,23 +103,22 @@ public final class EventTargets {
         return new Stored(target, secrets.signingSecret());
     }
 
-
-/** Passes the name of each target that has secrets, with a text that changes with them. The address of a webhook counts as one. */
-public void forEachSecret(BiConsumer<String, String> action) throws RequestException {
-Pages.Action<String, RequestException> ofOwner = account -> of(account).forEach(target -> {
-try {
-TargetSecrets secrets = secretsOf(target);
-String all = secrets.password() + secrets.signingSecret() + secrets.key();
-if (!all.isEmpty() || !secrets.url().equals(target.url())) {
-action.accept(target.id().name(), secrets.url() + all);
-}
-} catch (IOException _) {
-// It is of no use to this cluster either.
-}
-});
-ofOwner.accept("");
-new Resealer(metadata, sealer).forEachId(ValueNames.ACCOUNT_EVENT_TARGETS, ofOwner);
-}
+    /** Passes the name of each target that has secrets, with a text that changes with them. The address of a webhook counts as one. */
+    public void forEachSecret(BiConsumer<String, String> action) throws RequestException {
+        Pages.Action<String, RequestException> ofOwner = account -> of(account).forEach(target -> {
+            try {
+                TargetSecrets secrets = secretsOf(target);
+                String all = secrets.password() + secrets.signingSecret() + secrets.key();
+                if (!all.isEmpty() || !secrets.url().equals(target.url())) {
+                    action.accept(target.id().name(), secrets.url() + all);
+                }
+            } catch (IOException _) {
+                // It is of no use to this cluster either.
+            }
+        });
+        ofOwner.accept("");
+        new Resealer(metadata, sealer).forEachId(ValueNames.ACCOUNT_EVENT_TARGETS, ofOwner);
+    }
 
     private long expiryOf(TargetSecrets secrets) {
         try {
