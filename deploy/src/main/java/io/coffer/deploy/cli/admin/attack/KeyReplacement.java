@@ -22,9 +22,8 @@ import tools.jackson.databind.JsonNode;
  * Disables the access keys whose secrets are older than the last renewal. A backup target gets its new key before it loses the old one, so an
  * interrupted run can be repeated.
  *
- * @param ownKey the key of this command, which stays enabled
  */
-public record KeyReplacement(Invocation admin, AdminClient client, String ownKey) {
+public record KeyReplacement(Invocation admin, AdminClient client) {
     private static final Map<String, String> LONG_PAGES = Map.of("limit", Integer.toString(AdminRequest.MAX_LIMIT));
 
     /** @param targets the backup targets that it serves */
@@ -140,7 +139,6 @@ public record KeyReplacement(Invocation admin, AdminClient client, String ownKey
         String expires = text(key, "expires");
         return key.path("enabled").asBoolean()
                 && !key.path("configured").asBoolean()
-                && !id.equals(ownKey)
                 && !(AccessKey.looksLikeHostKey(id) && text(key, "reach").equals("operator"))
                 && (expires.isEmpty() || Instant.parse(expires).isAfter(moment))
                 && !Credentials.secretMade(key).isAfter(moment);

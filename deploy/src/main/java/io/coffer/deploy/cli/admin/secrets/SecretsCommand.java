@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin.secrets;
 
-import io.coffer.deploy.cli.admin.attack.ReplaceKeysCommand;
+import io.coffer.deploy.cli.admin.attack.KeyReplacement;
+import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
@@ -17,8 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "secrets",
         description = "Renew the secrets of the store after a break-in.",
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = ReplaceKeysCommand.class)
+        synopsisSubcommandLabel = "COMMAND")
 public final class SecretsCommand extends Noun {
 
     @Command(
@@ -50,6 +50,19 @@ public final class SecretsCommand extends Noun {
         }
         new RemainingSteps(admin, keys.get(), finished).report();
         return 0;
+    }
+
+    @Command(
+            name = "replace-keys",
+            description =
+                    "Disable the access keys from before the last renewal, and give backup targets new ones. It shows the plan and asks first. The exit code is 1 if a step has failed.")
+    int replaceKeys(
+            @Option(names = "--yes", description = "Do not ask for confirmation. A script must give it.") boolean yes,
+            @Option(names = "--dry-run", description = "Only show the plan.") boolean dryRun)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            return new KeyReplacement(admin, client).run(dryRun, yes);
+        }
     }
 
     @Command(name = "status", description = "Show the last renewal, with the fingerprints of the nodes' new keys.")
