@@ -62,6 +62,12 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     private X509ExtendedTrustManager chains(X509Certificate[] chain) throws CertificateException {
         shown.accept(chain[0]);
         try {
+            if (identity.get().isSupersededBy(chain[chain.length - 1])) {
+                throw new CertificateException(
+                        "the cluster has a new certificate authority, so a renewal of its secrets has left this host out."
+                                + " Run a new join line here ('coffer admin token create --role host --bare' prints one on another host),"
+                                + " or put a new token into node.token-file and restart");
+            }
             return AnchoredTrust.of(identity.get().trusted(), Validity.check(chain[0], clock));
         } catch (CertificateException e) {
             say(e);

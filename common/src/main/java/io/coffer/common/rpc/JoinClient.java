@@ -91,8 +91,55 @@ public final class JoinClient {
             PendingJoin.forget(keys);
             return done.get();
         }
-        NodeId self = NodeIdentity.load(keys).map(NodeIdentity::node).orElseGet(() -> new NodeId(UUID.randomUUID()));
-        PendingJoin pending = PendingJoin.find(keys, self, random);
+        Optional<NodeIdentity> expired = NodeIdentity.load(keys);
+        NodeId self = expired.map(NodeIdentity::node).orElseGet(() -> new NodeId(UUID.randomUUID()));
+        Admitted admitted = ask(invitation, metaservers, applicant, PendingJoin.find(keys, self, random), patience);
+        // The token of the node's first join is still in its configuration, and an intruder may have that authority.
+        if (expired.filter(own -> admitted.identity.isSupersededBy(own.authority()))
+                .isPresent()) {
+            throw new JoinException("the token is from before a renewal of the secrets: create a new one", null);
+        }
+        return keep(admitted);
+    }
+
+    /** The work that must be done before a node has its new certificate. */
+    @FunctionalInterface
+    public interface Preparation {
+        void run() throws IOException;
+    }
+
+    /**
+     * Replaces a valid certificate by one of the invitation's authority, which must be of the same cluster.
+     *
+     * @param preparation runs once the cluster has admitted the node
+     */
+    public NodeIdentity rejoin(
+            NodeIdentity former,
+            Invitation invitation,
+            List<HostPort> metaservers,
+            Applicant applicant,
+            Duration patience,
+            Preparation preparation)
+            throws JoinException, IOException, InterruptedException {
+        Admitted admitted =
+                ask(invitation, metaservers, applicant, PendingJoin.find(keys, former.node(), random), patience);
+        if (!admitted.identity.self().equals(former.self())) {
+            PendingJoin.forget(keys);
+            throw new JoinException("the cluster gave the certificate of another node or cluster", null);
+        }
+        preparation.run();
+        return keep(admitted);
+    }
+
+    private record Admitted(NodeIdentity identity, Optional<ClusterKey> clusterKey) {}
+
+    private Admitted ask(
+            Invitation invitation,
+            List<HostPort> metaservers,
+            Applicant applicant,
+            PendingJoin pending,
+            Duration patience)
+            throws JoinException, InterruptedException {
         JoinRequest request = request(invitation, applicant, pending);
         long start = ticker.nanos();
         while (true) {
@@ -151,9 +198,21 @@ public final class JoinClient {
         return new JoinException("could not join at " + metaserver + ": " + why, e);
     }
 
-    /** Keeps what was got; the identity last, because it says that the rest is there. */
-    private NodeIdentity accept(JoinResponse response, Invitation invitation, Applicant applicant, PendingJoin pending)
-            throws IOException, JoinException {
+    /** The identity is saved last, because it says that the rest is there. */
+    private NodeIdentity keep(Admitted admitted) throws IOException {
+        RenewalFiles.destroy(keys);
+        if (admitted.clusterKey.isPresent()) {
+            admitted.clusterKey.get().save(keys);
+        }
+        admitted.identity.save(keys);
+        PendingJoin.forget(keys);
+        LOG.info("joined cluster {} as {}", admitted.identity.cluster(), admitted.identity);
+        return admitted.identity;
+    }
+
+    private static Admitted accept(
+            JoinResponse response, Invitation invitation, Applicant applicant, PendingJoin pending)
+            throws JoinException {
         try {
             X509Certificate authority = Pem.certificate(response.getAuthority().toByteArray());
             NodeIdentity identity = IssuedChain.identity(pending.key(), response.getChainList(), authority);
@@ -162,13 +221,11 @@ public final class JoinClient {
                     || identity.role() != applicant.role()) {
                 throw new CertificateException("it is another node's");
             }
-            if (!response.getClusterKey().isEmpty()) {
-                ClusterKey.of(response.getClusterKey().toByteArray()).save(keys);
-            }
-            identity.save(keys);
-            PendingJoin.forget(keys);
-            LOG.info("joined cluster {} as {}", identity.cluster(), identity);
-            return identity;
+            return new Admitted(
+                    identity,
+                    Optional.of(response.getClusterKey().toByteArray())
+                            .filter(bytes -> bytes.length > 0)
+                            .map(ClusterKey::of));
         } catch (CertificateException | IllegalArgumentException e) {
             throw new JoinException("the cluster gave a certificate of no use: " + e.getMessage(), e);
         }

@@ -104,6 +104,15 @@ public record NodeIdentity(
                 .toList();
     }
 
+    /** Whether a certificate is that of a later authority of its cluster, which it does not trust. */
+    public boolean isSupersededBy(X509Certificate other) {
+        return other.getSubjectX500Principal().equals(authority.getSubjectX500Principal())
+                && other.getNotBefore()
+                        .toInstant()
+                        .isAfter(authority.getNotBefore().toInstant())
+                && !trusted().contains(other);
+    }
+
     /** Loads the identity from a directory; empty if there is none. */
     public static Optional<NodeIdentity> load(FileSystem directory) throws IOException {
         if (!directory.exists(FILE)) {

@@ -216,11 +216,17 @@ public final class RestoreSource implements Closeable {
      * @param founder the only metaserver of a restored cluster; empty for a store of one process
      */
     public Map<GroupId, LogPosition> renew(RestoredMetadata states, Optional<Node> founder) throws IOException {
+        return renew(states, founder, clusterKey());
+    }
+
+    /** @param key that of the restored store, which has at least the versions of the backup's */
+    public Map<GroupId, LogPosition> renew(RestoredMetadata states, Optional<Node> founder, ClusterKey key)
+            throws IOException {
         int version = states.version();
         Map<GroupId, LogPosition> positions = states.renew(
                 summary().cluster(),
                 new BackupNotes(UUID.randomUUID(), summary().time().toEpochMilli()),
-                clusterKey().sealer(new SecureRandom()),
+                key.sealer(new SecureRandom()),
                 founder,
                 WallClock.SYSTEM.millis());
         if (states.version() > version) {

@@ -16,9 +16,11 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.remote.MetaserverProbe;
+import io.coffer.common.rpc.AuthorityProbe;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.rpc.RenewalFiles;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.backup.BackupSource;
@@ -37,6 +39,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -109,8 +112,14 @@ public final class ClusterRestore {
             identity = new FirstMetaserver(keys, CertificateAuthority.NODE_LIFE, WallClock.SYSTEM, random)
                     .identity(secrets.authority(), config.hosts());
             root = secrets.root();
-            ClusterTls tls = new ClusterTls(() -> identity);
-            requireNoMetaserver(states.map(), tls);
+            if (NodeIdentity.load(keys)
+                    .map(NodeIdentity::authority)
+                    .filter(identity::isSupersededBy)
+                    .isPresent()) {
+                throw new BackupException(
+                        "the backup is from before the secrets were renewed, so every host needs a new certificate: use 'coffer recover --from'");
+            }
+            requireNoMetaserver(states.map(), identity);
             try (SurvivingDataservers dataservers = new SurvivingDataservers(
                     states.ask(new ClusterQuery.GetClusterId()),
                     states.map(),
@@ -152,6 +161,7 @@ public final class ClusterRestore {
         FileSystem keys = config.node().keys();
         // The keys come first: a metaserver that has them never founds another cluster.
         keys.createDirectories("");
+        RenewalFiles.destroy(keys);
         key.save(keys);
         identity.save(keys);
         if (root.isPresent()) {
@@ -202,21 +212,25 @@ public final class ClusterRestore {
     }
 
     /** Two sets of metaservers over the same disks would each delete what only the other one knows. */
-    private void requireNoMetaserver(ClusterMap map, ClusterTls tls) throws BackupException {
+    private void requireNoMetaserver(ClusterMap map, NodeIdentity identity) throws BackupException {
         Metaservers known = new Metaservers(config.node().metaservers());
         known.follow(() -> map);
-        List<HostPort> answering = answering(tls, known.all());
+        List<HostPort> answering = answering(identity, known.all());
         if (!answering.isEmpty()) {
             throw new BackupException("a metaserver of this cluster still answers at " + answering.getFirst()
                     + ": a lost metaserver is filled by the others, and a restore needs all of them stopped");
         }
     }
 
-    /** Those of some addresses at which a metaserver of the caller's cluster answers. */
-    public static List<HostPort> answering(ClusterTls tls, List<HostPort> addresses) {
+    /** Those of some addresses at which a metaserver of the caller's cluster answers, even under a later authority. */
+    public static List<HostPort> answering(NodeIdentity caller, List<HostPort> addresses) {
+        ClusterTls tls = new ClusterTls(() -> caller);
         Set<HostPort> answering = ConcurrentHashMap.newKeySet();
         Parallel.forEach("probe", PROBES_AT_ONCE, addresses, address -> {
-            if (MetaserverProbe.answers(JoinedNode.connector(tls), address.toString())) {
+            X509Certificate shown = AuthorityProbe.at(List.of(address)).get(address);
+            if (shown != null
+                    && (caller.isSupersededBy(shown)
+                            || MetaserverProbe.answers(JoinedNode.connector(tls), address.toString()))) {
                 answering.add(address);
             }
         });

@@ -140,6 +140,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
     }
 
     private void startParts() throws StartException, IOException, InterruptedException {
+        local.examine(config.node(config.process().roles().getFirst()));
         FileSystem ofDataserver = config.node(Node.Role.DATASERVER).files();
         List<Part> first = List.of();
         if (config.process().roles().contains(Node.Role.DATASERVER) && ofDataserver.exists(AWAITS_RECOVERY)) {

@@ -2,6 +2,7 @@ package io.coffer.deploy.node;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.io.GivenFile;
+import io.coffer.common.rpc.AuthorityProbe;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.config.NodeConfig;
@@ -67,14 +68,22 @@ final class ConfiguredToken {
         LOG.warn("{}", conflict);
     }
 
+    /** The token of a node that has joined is of a former authority after a renewal, so it is foreign only if a metaserver shows that. */
     static boolean isForeign(NodeConfig config, NodeIdentity identity) {
+        return ofAnotherAuthority(config, identity)
+                .filter(token -> AuthorityProbe.at(config.metaservers()).values().stream()
+                        .anyMatch(shown -> token.isFrom(shown)
+                                && !shown.getSubjectX500Principal()
+                                        .equals(identity.authority().getSubjectX500Principal())))
+                .isPresent();
+    }
+
+    static Optional<Invitation> ofAnotherAuthority(NodeConfig config, NodeIdentity identity) {
         try {
-            return read(config)
-                    .filter(token -> !token.isFrom(identity.authority()))
-                    .isPresent();
+            return read(config).filter(token -> !token.isFrom(identity.authority()));
         } catch (IOException | StartException e) {
             // A node that has joined needs no token.
-            return false;
+            return Optional.empty();
         }
     }
 }

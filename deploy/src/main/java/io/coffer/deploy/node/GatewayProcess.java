@@ -159,6 +159,8 @@ public final class GatewayProcess implements RoleProcess {
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));
+            addresses.ifPresent(signal -> signal.standAsideWhile(new LeftOutWatch(
+                    () -> lostContact(heartbeats.silence()).isPresent(), node::identity, node::seedAddresses)));
             addresses.ifPresent(role.gateway().sharedAddresses()::takePart);
             if (presentsNodeCertificate(config)) {
                 awaitCertificate(

@@ -51,6 +51,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A process's membership in a cluster: its locked directory, its identity, and its certificate, which is renewed periodically. */
 public final class JoinedNode implements AutoCloseable {
@@ -104,7 +105,7 @@ public final class JoinedNode implements AutoCloseable {
             NodeConfig config, Node.Role role, List<String> hosts, ProcessEnvironment environment, SecureRandom random)
             throws StartException, InterruptedException {
         WallClock clock = environment.clock();
-        return open(config, hosts, clock, random, keys -> {
+        return open(config, hosts, environment, random, keys -> {
             // A metaserver may have what renews an expired certificate, which shows when its store is open.
             Optional<NodeIdentity> joined = role == Node.Role.METASERVER
                     ? NodeIdentity.load(keys)
@@ -171,7 +172,8 @@ public final class JoinedNode implements AutoCloseable {
     }
 
     /** Opens the directory, and enters the cluster in the way given. */
-    static JoinedNode open(NodeConfig config, List<String> hosts, WallClock own, SecureRandom random, Entry entry)
+    static JoinedNode open(
+            NodeConfig config, List<String> hosts, ProcessEnvironment environment, SecureRandom random, Entry entry)
             throws StartException, InterruptedException {
         FileSystem.Lock lock = null;
         boolean opened = false;
@@ -184,10 +186,11 @@ public final class JoinedNode implements AutoCloseable {
                         + " was removed from the cluster, and a new node needs an empty directory";
                 throw new StartException(why, new RefusedException(Refusal.NODE_REMOVED, why));
             }
-            NodeIdentity identity = entry.enter(directory.subdirectory(KEYS));
             StoredSeeds stored = new StoredSeeds(directory);
+            returnIfLeftOut(config, stored.after(config.metaservers()), hosts, environment, random);
+            NodeIdentity identity = entry.enter(directory.subdirectory(KEYS));
             Metaservers metaservers = new Metaservers(stored.after(config.metaservers()));
-            ClusterClock clock = new ClusterClock(own);
+            ClusterClock clock = new ClusterClock(environment.clock());
             CertificateRenewal renewal = new CertificateRenewal(
                     identity, directory.subdirectory(KEYS), () -> hosts, metaservers::all, clock, random);
             opened = true;
@@ -197,6 +200,26 @@ public final class JoinedNode implements AutoCloseable {
         } finally {
             if (!opened && lock != null) {
                 closeQuietly(lock);
+            }
+        }
+    }
+
+    private static void returnIfLeftOut(
+            NodeConfig config,
+            List<HostPort> metaservers,
+            List<String> hosts,
+            ProcessEnvironment environment,
+            SecureRandom random)
+            throws IOException, StartException, InterruptedException {
+        Optional<NodeIdentity> former = NodeIdentity.load(config.keys());
+        Optional<Invitation> token =
+                former.isPresent() ? environment.local().readmission(config, former.get(), random) : Optional.empty();
+        if (token.isPresent()) {
+            try {
+                var _ = new Readmission(config, environment.clock(), LoggerFactory.getLogger(Readmission.class)::warn)
+                        .run(former.orElseThrow(), token.get(), metaservers, hosts);
+            } catch (JoinException e) {
+                throw new StartException(String.valueOf(e.getMessage()), e);
             }
         }
     }

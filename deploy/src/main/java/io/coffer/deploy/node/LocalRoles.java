@@ -56,6 +56,8 @@ public final class LocalRoles {
     private final CompletableFuture<Sponsor> sponsor = new CompletableFuture<>();
     private final CompletableFuture<MetaServer> metaserver = new CompletableFuture<>();
     private final Map<NodeId, Metrics> metrics = new ConcurrentHashMap<>();
+    private volatile Optional<NodeIdentity> firstIdentity = Optional.empty();
+    private volatile Optional<Invitation> laterToken = Optional.empty();
     private volatile boolean metaserverClosed;
     private volatile @Nullable Dataserver dataserver;
 
@@ -113,6 +115,33 @@ public final class LocalRoles {
             sponsor.completeExceptionally(
                     new StartException("a role that was removed cannot invite the others: take it out of 'roles'"));
         }
+    }
+
+    /** Finds out, before any role starts, whether the host returns from a renewal that has left it out. */
+    void examine(NodeConfig first) throws IOException {
+        firstIdentity = NodeIdentity.load(first.keys());
+        laterToken =
+                firstIdentity.isPresent() ? Readmission.configuredToken(first, firstIdentity.get()) : Optional.empty();
+    }
+
+    /** The token with which a role gets a certificate of a later authority; empty if it needs none, or has none. */
+    Optional<Invitation> readmission(NodeConfig config, NodeIdentity own, SecureRandom random)
+            throws IOException, StartException, InterruptedException {
+        if (roles.isEmpty()) {
+            return Readmission.configuredToken(config, own);
+        }
+        if (roles.indexOf(own.role()) == 0) {
+            return laterToken;
+        }
+        boolean isBehind =
+                laterToken.filter(token -> !token.isFrom(own.authority())).isPresent()
+                        || firstIdentity
+                                .filter(first -> own.isSupersededBy(first.authority()))
+                                .isPresent();
+        // A dataserver that awaits a recovery starts before the role that would invite it.
+        return isBehind && !config.files().exists(CombinedProcess.AWAITS_RECOVERY)
+                ? invitation(config, own.role(), random)
+                : Optional.empty();
     }
 
     /** The token with which a role joins: the configured one for the first role, and a new one for each other. */

@@ -208,7 +208,7 @@ public final class MetaserverProcess implements RoleProcess {
         }
         refuseAmidRecovery(config.node());
         WallClock clock = environment.clock();
-        return JoinedNode.open(config.node(), hosts, clock, random, keys -> {
+        return JoinedNode.open(config.node(), hosts, environment, random, keys -> {
             Optional<NodeIdentity> founded = NodeIdentity.load(keys);
             if (founded.isEmpty()) {
                 ConfiguredToken.refuseFounding(config.node());

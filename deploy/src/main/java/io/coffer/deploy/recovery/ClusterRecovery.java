@@ -4,6 +4,7 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupOwner;
 import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BoundValue;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.SoleWriterTarget;
@@ -13,6 +14,7 @@ import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -20,16 +22,19 @@ import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.renewal.Renewal;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.backup.DiskCopy;
@@ -48,6 +53,7 @@ import io.coffer.deploy.node.SurvivingDataservers;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.consensus.LogPosition;
+import io.coffer.metaserver.join.AuthorityDocument;
 import io.coffer.metaserver.join.RecoveryAdmission;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import io.coffer.metaserver.rpc.JoinService;
@@ -59,11 +65,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -106,8 +114,9 @@ public final class ClusterRecovery {
      *
      * @param summary as {@link RestoreSource#result} has it
      * @param steps the sentences that name the remaining work of the operator
+     * @param hosts the names of the hosts that have taken part
      */
-    public record Recovered(String source, Map<String, Object> summary, List<String> steps) {}
+    public record Recovered(String source, Map<String, Object> summary, List<String> steps, List<String> hosts) {}
 
     public ClusterRecovery(CombinedConfig config, Sources sources, Operator operator) throws IOException {
         this.config = config;
@@ -155,8 +164,10 @@ public final class ClusterRecovery {
                     new BackupOwner(cluster, cluster.value()),
                     () -> millis));
             sources.addSurvivor(work.subdirectory(SURVIVOR));
-            Seed seed = known.isPresent() ? known.get() : SourceSeed.of(sources, work);
-            if (known.isEmpty()) {
+            // The hosts must not go back to the secrets from before a renewal while a later state is at hand.
+            boolean isKnown = known.isPresent() && !sources.hasOutgrown(known.get());
+            Seed seed = isKnown ? known.get() : SourceSeed.of(sources, work);
+            if (!isKnown) {
                 ServingCheck.refuseIfServing(seed);
             }
             former.retire();
@@ -241,13 +252,13 @@ public final class ClusterRecovery {
                             "WARNING: Most former metaservers may be on the absent hosts. Keep clients away from each of those until the line has run there.");
                 }
                 return restoreNewest(new Hosts(
+                        seed,
                         self,
                         line,
                         dataservers,
                         wait.present(),
                         admission.admitted(Node.Role.DATASERVER),
                         running,
-                        seed.metaservers(),
                         seed.map().bucketGroups().stream().anyMatch(GroupId::isForked)));
             } finally {
                 starter.interrupt();
@@ -274,13 +285,14 @@ public final class ClusterRecovery {
      * @param running finds the former metaservers that answer
      */
     private record Hosts(
+            Seed seed,
             NodeIdentity self,
             JoinLine line,
             SurvivingDataservers dataservers,
             Map<Node, List<DiskStatus>> present,
             Map<String, NodeId> admitted,
             Supplier<List<Node>> running,
-            List<NodeId> formerMetaservers,
+
             boolean hasSplits) {}
 
     private Recovered restoreNewest(Hosts hosts) throws IOException, StartException {
@@ -300,6 +312,13 @@ public final class ClusterRecovery {
                 .limit(LISTED)
                 .forEach(operator::tell);
         for (Source source : ordered) {
+            if (source.clusterKey()
+                    .filter(key -> !hosts.seed.openClusterKey().versions().containsAll(key.versions()))
+                    .isPresent()) {
+                throw new BackupException(
+                        source.label()
+                                + " is from a renewal of the secrets that this host knows nothing of: run this command on another host, or with another recovery key");
+            }
             try (MetadataRestore restore = MetadataRestore.begin(directory.subdirectory(MetaserverProcess.META))) {
                 return restore(source, restore, hosts);
             } catch (DamagedException | DamagedFileException e) {
@@ -309,7 +328,10 @@ public final class ClusterRecovery {
             }
         }
         throw new BackupException(
-                "these hosts have no intact backup of the metadata: bring further disks, or name an outside backup with --from");
+                "these hosts have no intact backup of the metadata: bring further disks, or name an outside backup with --from"
+                        + (sources.hasUnopened()
+                                ? ". The disks have one under another recovery key: if this key had only just replaced that one, use the earlier key with --skip-later-backup"
+                                : ""));
     }
 
     private Recovered restore(Source source, MetadataRestore restore, Hosts hosts)
@@ -319,13 +341,18 @@ public final class ClusterRecovery {
         Optional<RootCredentials> root;
         Map<GroupId, LogPosition> positions;
         List<String> steps;
+        List<String> names;
+        ClusterKey clusterKey = hosts.seed.openClusterKey();
         try (RestoredMetadata states = backup.unpack(restore)) {
             root = ClusterRestore.Secrets.of(backup, states, random).root();
             ClusterMap before = states.map();
             ByteBuffer notes = SourceSeed.value(states, ValueNames.BACKUP_NOTES);
-            steps = remainingSteps(states, backup.clusterKey());
+            steps = remainingSteps(states, backup, clusterKey);
+            names = names(before, hosts);
             hosts.dataservers.survey(states.survey(), hosts.present.keySet());
-            positions = backup.renew(states, Optional.of(ClusterRestore.founder(config.metaserver(), hosts.self)));
+            positions = backup.renew(
+                    states, Optional.of(ClusterRestore.founder(config.metaserver(), hosts.self)), clusterKey);
+            keepAuthority(states, hosts.seed);
             MissingHardware missing = new MissingHardware(before, hosts.present, hosts.admitted);
             if (!missing.gatewayHosts().isEmpty()) {
                 steps.add(
@@ -349,7 +376,7 @@ public final class ClusterRecovery {
                     ByteBuffer.wrap(token.secretHash()),
                     now + LINE_LIFE.toMillis(),
                     true));
-            keepKey(states, backup.clusterKey(), now);
+            keepKey(states, clusterKey, now);
             if (!sources.isOutside(source)) {
                 // This state does not count as an outside backup.
                 long last = notes.hasRemaining() ? BackupNotes.decode(notes).lastMillis() : 0;
@@ -370,30 +397,67 @@ public final class ClusterRecovery {
             throw new BackupException(returned.getFirst().label()
                     + " has started meanwhile, so the recovery has changed no object. Run this command again");
         }
-        host.refuse(hosts.formerMetaservers);
-        ClusterRestore.install(config.metaserver(), restore, hosts.self, backup.clusterKey(), root, positions);
+        host.refuse(hosts.seed.metaservers());
+        ClusterRestore.install(config.metaserver(), restore, hosts.self, clusterKey, root, positions);
         host.stopAwaiting();
-        return new Recovered(source.label(), backup.result(), steps);
+        return new Recovered(source.label(), backup.result(), steps, names);
+    }
+
+    /** The hosts have certificates of the seed's authority, which a state from before a renewal does not know. */
+    private void keepAuthority(RestoredMetadata states, Seed seed) throws IOException, RefusedException {
+        LiveClusterKey key = new LiveClusterKey(seed.openClusterKey());
+        try {
+            new AuthorityDocument(states.systemClient(), key, WallClock.SYSTEM, random)
+                    .replace(seed.openAuthority(), key.sealer(random).newestOnly());
+        } catch (MetadataUnavailableException e) {
+            throw new IOException("the certificate authority cannot be stored: " + e.getMessage(), e);
+        }
+    }
+
+    /** This host, and those whose disks are here. */
+    private List<String> names(ClusterMap before, Hosts hosts) throws IOException {
+        Set<String> here = Stream.concat(
+                        hosts.present.keySet().stream(),
+                        Stream.of(ClusterRestore.founder(config.metaserver(), hosts.self)))
+                .map(Host::locationOf)
+                .collect(Collectors.toSet());
+        Map<String, String> names = Host.names(
+                Stream.concat(here.stream(), before.nodes().values().stream().map(Host::locationOf))
+                        .collect(Collectors.toSet()));
+        return here.stream()
+                .map(location -> names.getOrDefault(location, location))
+                .sorted()
+                .toList();
     }
 
     /** The key that the operator has just used opens the next backups too, whichever one the restored state had. */
     private void keepKey(RestoredMetadata states, ClusterKey clusterKey, long nowMillis) throws RefusedException {
-        Optional<RecoveryKey> key = sources.provenKey();
+        Optional<RecoveryKey> key = sources.provenKey(clusterKey);
         if (key.isPresent()) {
             states.replace(
                     ValueNames.RECOVERY_KEYS,
                     RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis)
-                            .seal(clusterKey.sealer(random)));
+                            .seal(clusterKey.sealer(random).newestOnly()));
         }
     }
 
     /** Other stores cannot tell a recovered cluster from a former one that still runs, so an operator must vouch for it. */
-    private List<String> remainingSteps(RestoredMetadata states, ClusterKey clusterKey) throws BackupException {
+    private List<String> remainingSteps(RestoredMetadata states, RestoreSource backup, ClusterKey clusterKey)
+            throws BackupException {
         List<String> steps = new ArrayList<>();
+        if (!backup.clusterKey().newest().equals(clusterKey.newest()) || sources.hasSkipped()) {
+            steps.add(
+                    "If the secrets were renewed after this state, the earlier root key and access keys work again: renew the secrets again.");
+        }
+        if (wasRenewing(states)) {
+            steps.add(
+                    "A renewal of the secrets had not finished in this state, and does not continue: begin it again.");
+        }
         ByteBuffer jobs = SourceSeed.value(states, ValueNames.BACKUP_JOBS);
         if (jobs.hasRemaining()) {
-            BackupAgenda.open(jobs, clusterKey.sealer(random))
-                    .schedule()
+            Optional.of(BoundValue.open(jobs, clusterKey.sealer(random), BackupAgenda::open))
+                    .filter(bound -> !bound.isPaused())
+                    .flatMap(bound -> bound.value().schedule())
                     .ifPresent(schedule -> steps.add("The outside backups in "
                             + Redaction.forLog(schedule.order().location(), MAX_PLACE)
                             + " resume after 'coffer admin backup now --take-over'."));
@@ -406,5 +470,14 @@ public final class ClusterRecovery {
             steps.add("If this cluster is paired, repeat 'coffer admin pair start'.");
         }
         return steps;
+    }
+
+    private static boolean wasRenewing(RestoredMetadata states) {
+        ByteBuffer stored = SourceSeed.value(states, ValueNames.RENEWAL);
+        try {
+            return stored.hasRemaining() && Renewal.decode(stored).isRunning();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 }

@@ -3,6 +3,8 @@ package io.coffer.deploy.recovery;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.Bound;
+import io.coffer.common.backup.BoundValue;
 import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.disk.RecoveryKeys;
 import io.coffer.common.id.ClusterId;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -60,9 +63,13 @@ final class FormerMetaserver {
                     ClusterKey.load(config.keys()).orElseThrow(() -> new IOException("it has lost the cluster's key"));
             try (SurvivingGroups groups =
                     SurvivingGroups.take(metadata, new MetaServerIdentity(self.cluster(), self.node()))) {
-                Optional<RecoveryKeys> keys = groups.recoveryKeys().isPresent()
-                        ? Optional.of(RecoveryKeys.open(groups.recoveryKeys().get(), key.sealer(new SecureRandom())))
+                Optional<Bound<RecoveryKeys>> bound = groups.recoveryKeys().isPresent()
+                        ? Optional.of(BoundValue.open(
+                                groups.recoveryKeys().get(), key.sealer(new SecureRandom()), RecoveryKeys::open))
                         : Optional.empty();
+                // The former recovery key must not open the new cluster key of a renewal.
+                Optional<RecoveryKeys> keys =
+                        bound.filter(found -> !found.isPaused()).map(Bound::value);
                 write(groups, key, destination.open(self.cluster(), keys, groups.timeMillis()));
                 out.accept("The recovery has the state of " + config.name() + " as one of its sources.");
             }
@@ -111,9 +118,11 @@ final class FormerMetaserver {
         if (MetadataRestore.isInUse(directory.subdirectory(MetaserverProcess.META))) {
             String former = MetaserverProcess.FORMER + WallClock.SYSTEM.now().getEpochSecond();
             directory.createDirectories(former);
-            if (directory.exists(certificate)) {
-                directory.replace(
-                        former + "/" + NodeIdentity.FILE, directory.readSmall(certificate, BackupTarget.MAX_BYTES));
+            // The key of the recovery may lack a version that these metadata need.
+            for (String name : List.of(ClusterKey.FILE, NodeIdentity.FILE)) {
+                if (config.keys().exists(name)) {
+                    directory.replace(former + "/" + name, config.keys().readSmall(name, BackupTarget.MAX_BYTES));
+                }
             }
             directory.rename(MetaserverProcess.META, former + "/" + MetaserverProcess.META);
             directory.syncDirectory(former);

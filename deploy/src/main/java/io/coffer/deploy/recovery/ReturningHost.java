@@ -19,6 +19,7 @@ import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.rpc.RenewalFiles;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.disk.BackupFiles;
@@ -32,6 +33,7 @@ import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.CombinedProcess;
 import io.coffer.deploy.node.JoinedNode;
+import io.coffer.deploy.node.Readmission;
 import io.coffer.deploy.node.StoredSeeds;
 import io.coffer.deploy.role.DirectoryProbe;
 import java.io.File;
@@ -94,11 +96,18 @@ public final class ReturningHost {
     }
 
     public HostPast past() throws IOException {
-        List<NodeId> members = new ArrayList<>();
+        return new HostPast(
+                disks().values().stream().map(DiskIdentity::node).toList(),
+                identities().stream().map(NodeIdentity::node).toList());
+    }
+
+    /** The identities of the roles that have joined, in the order of their rights. */
+    public List<NodeIdentity> identities() throws IOException {
+        List<NodeIdentity> found = new ArrayList<>();
         for (Node.Role role : config.process().roles()) {
-            NodeIdentity.load(config.node(role).keys()).ifPresent(identity -> members.add(identity.node()));
+            NodeIdentity.load(config.node(role).keys()).ifPresent(found::add);
         }
-        return new HostPast(disks().values().stream().map(DiskIdentity::node).toList(), members);
+        return found;
     }
 
     /** Fails if a process of this host still runs. */
@@ -142,8 +151,51 @@ public final class ReturningHost {
         }
         if (back.recovering()) {
             admitOthers(line, back);
+        } else {
+            readmit(line);
         }
         follow(cluster);
+    }
+
+    /** Whether a role has a certificate of another authority than the line's. */
+    public boolean needsCertificates(JoinLine line) throws IOException {
+        return identities().stream().anyMatch(own -> !line.token().isFrom(own.authority()));
+    }
+
+    /** Brings the host back into a running cluster that has left it out of a renewal. All its nodes stay the same. */
+    public void returnAsItWas(JoinLine line, HostCheck cluster)
+            throws IOException, StartException, JoinException, InterruptedException {
+        requireStopped();
+        follow(cluster);
+        readmit(line);
+    }
+
+    private void readmit(JoinLine line) throws IOException, JoinException, InterruptedException {
+        // With its disks, the cluster would take the host for a reinstalled one, whose other nodes need successors.
+        HostClient client = new HostClient(
+                line, config.process().node().name(), new HostPast(List.of(), past().members()), WallClock.SYSTEM);
+        for (NodeIdentity own : identities()) {
+            if (!line.token().isFrom(own.authority())) {
+                readmit(own, line, client.exchange(own.role(), false, random).token());
+            }
+        }
+    }
+
+    private void readmit(NodeIdentity own, JoinLine line, Invitation token)
+            throws IOException, JoinException, InterruptedException {
+        var _ = new Readmission(config.node(own.role()), WallClock.SYSTEM, out)
+                .run(own, token, line.metaservers(), hosts(own.role()));
+    }
+
+    /** A node that was in the middle of a renewal may trust a further authority, and have another cluster key than the recovery. */
+    private void readmitToRecovery(Node.Role role, JoinLine line)
+            throws IOException, JoinException, InterruptedException {
+        FileSystem keys = config.node(role).keys();
+        Optional<NodeIdentity> own = NodeIdentity.load(keys);
+        if (own.isPresent()
+                && (!own.get().trusted().stream().allMatch(line.token()::isFrom) || RenewalFiles.existIn(keys))) {
+            readmit(own.get(), line, line.token());
+        }
     }
 
     /** Makes the host's next start call these metaservers, and no former ones. */
@@ -195,15 +247,17 @@ public final class ReturningHost {
         return DiskCopy.open(new DirectoryTarget(files), keys.get(), cluster, millis);
     }
 
-    /** Admits the gateway and the dataserver unless they have certificates, and gives the dataserver the disks that it has found. */
+    /** Admits the gateway and the dataserver unless they have the right certificates, and gives the dataserver the disks that it has found. */
     void admitOthers(JoinLine line, HostCheck.Return back) throws IOException, JoinException, InterruptedException {
         if (runs(Node.Role.GATEWAY)) {
+            readmitToRecovery(Node.Role.GATEWAY, line);
             admit(Node.Role.GATEWAY, line, line.token());
         }
         if (!runs(Node.Role.DATASERVER)) {
             return;
         }
         keepDataserver(back);
+        readmitToRecovery(Node.Role.DATASERVER, line);
         NodeIdentity self = admit(Node.Role.DATASERVER, line, line.token());
         for (Map.Entry<String, DiskIdentity> disk : disks().entrySet()) {
             DiskIdentity found = disk.getValue();
@@ -235,9 +289,8 @@ public final class ReturningHost {
         }
     }
 
-    private NodeIdentity admit(Node.Role role, JoinLine line, Invitation token)
-            throws IOException, JoinException, InterruptedException {
-        List<String> hosts = switch (role) {
+    private List<String> hosts(Node.Role role) throws IOException {
+        return switch (role) {
             case METASERVER -> config.metaserver().hosts();
             case DATASERVER -> List.of(config.dataserver().chunks().reachedAt().host());
             case GATEWAY ->
@@ -247,11 +300,15 @@ public final class ReturningHost {
                         .reachedAt()
                         .host());
         };
+    }
+
+    private NodeIdentity admit(Node.Role role, JoinLine line, Invitation token)
+            throws IOException, JoinException, InterruptedException {
         return new JoinClient(config.node(role).keys(), WallClock.SYSTEM, Ticker.SYSTEM, random, Duration.ofSeconds(1))
                 .join(
                         token,
                         line.metaservers(),
-                        new JoinClient.Applicant(role, config.node(role).name(), hosts),
+                        new JoinClient.Applicant(role, config.node(role).name(), hosts(role)),
                         PATIENCE);
     }
 

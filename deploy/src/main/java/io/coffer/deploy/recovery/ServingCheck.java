@@ -8,7 +8,6 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.CertificateAuthority;
-import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.CombinedConfig;
@@ -24,12 +23,12 @@ import java.util.stream.Collectors;
 
 /** Tells whether the former metaservers still run. Two sets of metaservers over the same disks would each delete the other's objects. */
 public final class ServingCheck {
-    private final ClusterTls tls;
+    private final NodeIdentity identity;
     private final ClusterMap map;
 
     /** @param identity any certificate of the cluster */
     ServingCheck(NodeIdentity identity, ClusterMap map) {
-        this.tls = new ClusterTls(() -> identity);
+        this.identity = identity;
         this.map = map;
     }
 
@@ -63,8 +62,7 @@ public final class ServingCheck {
                     NodeIdentity.load(config.node(role).keys());
             if (identity.isPresent()) {
                 List<HostPort> known = new StoredSeeds(config.node(role).files()).after(List.of());
-                int running = ClusterRestore.answering(new ClusterTls(identity::get), known)
-                        .size();
+                int running = ClusterRestore.answering(identity.get(), known).size();
                 if (isMajority(running, known.size())) {
                     throw refusal(running, known.size());
                 }
@@ -95,7 +93,8 @@ public final class ServingCheck {
                 .filter(node -> !node.address().equals(own))
                 .toList();
         List<HostPort> answering = ClusterRestore.answering(
-                tls, others.stream().map(node -> HostPort.parse(node.address())).toList());
+                identity,
+                others.stream().map(node -> HostPort.parse(node.address())).toList());
         return others.stream()
                 .filter(node -> answering.contains(HostPort.parse(node.address())))
                 .toList();

@@ -1,5 +1,6 @@
 package io.coffer.deploy.recovery;
 
+import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupListing;
 import io.coffer.common.backup.BackupReader;
@@ -8,6 +9,9 @@ import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.deploy.backup.BackupSource;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +23,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -87,6 +92,15 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
     private boolean isBehind(Source other) {
         return !other.isSurvivor
                 && backup.summary().point().isBehind(other.backup.summary().point());
+    }
+
+    /** Empty if it is damaged, which a restore of this source then reports. */
+    Optional<ClusterKey> clusterKey() throws IOException {
+        try (InputStream key = backup.open(BackupSource.CLUSTER_KEY)) {
+            return ClusterKey.parse(key.readAllBytes());
+        } catch (BackupException | FileNotFoundException e) {
+            return Optional.empty();
+        }
     }
 
     private Map<GroupId, Long> positions() {

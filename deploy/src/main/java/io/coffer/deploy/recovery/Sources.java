@@ -11,6 +11,7 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.remote.RemoteBackupDisk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.backup.BackupPlace;
 import io.coffer.deploy.node.SurvivingDataservers;
@@ -34,6 +35,10 @@ public final class Sources implements Closeable {
     private Optional<BackupTarget> outside = Optional.empty();
     private long highestGeneration;
     private long highestOpened;
+    /** The most versions of the cluster key in a seed that the key opens. */
+    private int knownVersions = 1;
+
+    private boolean hasUnopened;
 
     /** The highest generation that has a seed or a backup. A drained disk keeps only an empty directory. */
     private long highestUsed;
@@ -71,15 +76,19 @@ public final class Sources implements Closeable {
                 out.accept("A disk cannot be searched for backups: " + e.getMessage());
             }
         }));
-        if (highestUsed > highestOpened) {
+        if (hasSkipped()) {
             String later = "disks have a later backup that "
                     + (key.isPresent() ? "this recovery key does not open" : "needs --key-file")
                     + ". Its key was made at about "
                     + Instant.ofEpochMilli(highestUsed).truncatedTo(ChronoUnit.SECONDS) + " or earlier.";
-            if (key.isPresent() && !skipsLater) {
+            // Without a key, the backup is certain to be later only if its generation began after every other source.
+            boolean isLater = key.isPresent()
+                    || found.stream()
+                            .allMatch(source -> source.backup().summary().time().toEpochMilli() < highestUsed);
+            if (isLater && !skipsLater) {
                 throw new BackupException(
                         "no object was changed, because the " + later
-                                + " Run this command again with that key. If it is lost, --skip-later-backup recovers an older state, and loses all changes since");
+                                + " Run this command again with that key, and its new line on the other hosts. If it is lost, --skip-later-backup recovers an older state, and loses all changes since");
             }
             out.accept("WARNING: The " + later);
         }
@@ -90,7 +99,10 @@ public final class Sources implements Closeable {
         try {
             byte[] seed = files.get(Seed.NAME);
             highestUsed = Math.max(highestUsed, generation);
-            if (key.flatMap(one -> Seed.open(seed, one)).isPresent()) {
+            Optional<Seed> opened = key.flatMap(one -> Seed.open(seed, one));
+            if (opened.isPresent()) {
+                knownVersions = Math.max(
+                        knownVersions, opened.get().openClusterKey().versions().size());
                 highestOpened = Math.max(highestOpened, generation);
             }
         } catch (FileNotFoundException | DamagedException e) {
@@ -108,6 +120,7 @@ public final class Sources implements Closeable {
                 out.accept(String.valueOf(e.getMessage()));
             } catch (BackupException e) {
                 // It has another key.
+                hasUnopened = true;
             }
         }
     }
@@ -117,9 +130,31 @@ public final class Sources implements Closeable {
         return highestGeneration;
     }
 
-    /** The key if it has opened something, which proves that it is this cluster's. */
-    Optional<RecoveryKey> provenKey() {
-        return key.filter(_ -> highestOpened != 0);
+    /** The key if it has opened something, which proves that it is this cluster's, and unless it is from before the last version of the cluster key. */
+    Optional<RecoveryKey> provenKey(ClusterKey clusterKey) {
+        return key.filter(_ -> highestOpened != 0 && clusterKey.versions().size() <= knownVersions);
+    }
+
+    /** Whether the disks have a later backup that the key does not open. */
+    boolean hasSkipped() {
+        return highestUsed > highestOpened;
+    }
+
+    /** Whether the disks have a backup under another key. */
+    boolean hasUnopened() {
+        return hasUnopened;
+    }
+
+    /** Whether the newest source so far has a cluster key from a renewal that a seed knows nothing of. */
+    boolean hasOutgrown(Seed seed) throws IOException {
+        List<Source> ordered = newestFirst(false);
+        List<ClusterKey> known = seed.openClusterKey().versions();
+        return !ordered.isEmpty()
+                && ordered.getFirst()
+                        .clusterKey()
+                        .map(ClusterKey::versions)
+                        .filter(own -> own.size() > known.size() && own.containsAll(known))
+                        .isPresent();
     }
 
     boolean isOutside(Source source) {

@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
@@ -21,9 +24,12 @@ import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
+import io.coffer.deploy.backup.BackupRenewal;
+import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.recovery.DiskSeeds;
 import java.io.IOException;
@@ -144,6 +150,54 @@ final class DiskBackupTest {
     }
 
     @Test
+    void aNewClusterKeyPausesTheBackupUntilItHasANewRecoveryKey() throws Exception {
+        long former = awaitCurrentAndVerified().generation();
+        cluster.stop();
+        FileSystem keys = RealFileSystem.at(temp.resolve("meta/keys"));
+        ClusterKey first = ClusterKey.load(keys).orElseThrow();
+        ClusterKey renewed = first.with(ClusterKey.make(new SecureRandom())).sealingWithNewest();
+        renewed.save(keys);
+        restart(Duration.ZERO);
+
+        SOON.until(() -> backups.state().problem().equals(Bound.PAUSED));
+        assertThat(seed(key).openClusterKey()).isEqualTo(first);
+        assertThat(savedKey(key)).isEqualTo(first);
+
+        Sealer sealer = renewed.sealer(new SecureRandom());
+        BackupRenewal renewal = new BackupRenewal(
+                new BackupJobs(metadata, sealer, Instant::now, new SecureRandom()),
+                new DiskBackups(metadata, sealer, Instant::now));
+        ClusterMap map = SOON.until(
+                () -> backups.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap())
+                        .map(),
+                now -> now.nodes().values().stream()
+                        .allMatch(node -> node.role() == Node.Role.GATEWAY || node.state() == Node.State.UP));
+        try (RemoteChunkStores stores = storesOf("meta", map)) {
+            assertThat(renewal.awaited(map, stores)).hasValue("the new recovery key is not in effect yet");
+            RecoveryKey next = RecoveryKey.make(new SecureRandom());
+            renewal.replaceSecrets(next.text());
+            SOON.until(() -> renewal.awaited(map, stores).isEmpty());
+
+            assertThat(disk().resolve("backup/" + former)).doesNotExist();
+            assertThat(seed(next).openClusterKey()).isEqualTo(renewed);
+            assertThat(savedKey(next)).isEqualTo(renewed);
+        }
+    }
+
+    private Seed seed(RecoveryKey with) throws IOException {
+        return DiskSeeds.open(List.of(DiskSeeds.read(RealFileSystem.at(disk()))), with)
+                .orElseThrow();
+    }
+
+    private ClusterKey savedKey(RecoveryKey with) throws IOException {
+        BackupRepository repository = repository(with);
+        try (InputStream file =
+                repository.read(repository.list().backups().getFirst().id()).open(BackupSource.CLUSTER_KEY)) {
+            return ClusterKey.of(file.readAllBytes());
+        }
+    }
+
+    @Test
     void deletedDataGoOnceTheBackupHasLetThemGoAndAStallIsStored() throws Exception {
         awaitCurrentAndVerified();
         assertThat(cluster.request("DELETE", "/a-telling-name/first", new byte[0])
@@ -195,19 +249,23 @@ final class DiskBackupTest {
     }
 
     private void putAs(String node, long generation) throws Exception {
-        NodeIdentity identity = NodeIdentity.load(RealFileSystem.at(temp.resolve(node + "/keys")))
-                .orElseThrow();
         ClusterMap map =
                 backups.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map();
         Disk disk = map.disks().values().iterator().next();
-        try (RemoteChunkStores stores = new RemoteChunkStores(
-                () -> map,
-                new RemoteChunkStores.Caller(
-                        identity.cluster(), identity.node(), null, new ClusterTls(() -> identity).chunkClient()),
-                ChunkClientOptions.DEFAULT)) {
+        try (RemoteChunkStores stores = storesOf(node, map)) {
             stores.backups(map.nodes().get(disk.node()), disk.id(), disk.path(), generation)
                     .put("intruder", new byte[600_000]);
         }
+    }
+
+    private RemoteChunkStores storesOf(String node, ClusterMap map) throws IOException {
+        NodeIdentity identity = NodeIdentity.load(RealFileSystem.at(temp.resolve(node + "/keys")))
+                .orElseThrow();
+        return new RemoteChunkStores(
+                () -> map,
+                new RemoteChunkStores.Caller(
+                        identity.cluster(), identity.node(), null, new ClusterTls(() -> identity).chunkClient()),
+                ChunkClientOptions.DEFAULT);
     }
 
     private void restart(Duration later) throws Exception {

@@ -170,10 +170,14 @@ abstract class HostCommand implements Callable<Integer> {
             files.writeAuthority(authority.get());
             afterFirstRun(dialogue);
         }
+        afterEachRun(dialogue);
     }
 
     /** Runs once the host is complete, so an interruption here leaves nothing unfinished. */
     void afterFirstRun(Dialogue dialogue) {}
+
+    /** Runs last, while the service is up. */
+    void afterEachRun(Dialogue dialogue) throws InterruptedException {}
 
     static String gatewayUrl(CombinedConfig config, HostPort bound) {
         String host = config.gateway().advertise();

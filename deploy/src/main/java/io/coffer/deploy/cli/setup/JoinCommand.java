@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.GivenFile;
+import io.coffer.common.rpc.AuthorityProbe;
 import io.coffer.common.rpc.HostCheck;
 import io.coffer.common.rpc.HostClient;
 import io.coffer.common.rpc.JoinException;
@@ -187,13 +188,19 @@ public final class JoinCommand extends HostCommand {
             if (ownConfiguration().isPresent() || line.token().isOfRecovery()) {
                 throw e;
             }
+            if (host.needsCertificates(line)) {
+                throw new SetupException(ofAnother(host) + ", or is no longer valid: " + e.getMessage());
+            }
             dialogue.warn("line", "it is not used: " + e.getMessage());
             return false;
+        }
+        if (host.needsCertificates(line)) {
+            checkAuthority(host, line, cluster, dialogue);
         }
         boolean isEmpty =
                 ownConfiguration().isPresent() && HostFiles.identity(config).isEmpty();
         if (!cluster.back().recovering() && !cluster.back().forgotten() && !isEmpty && !awaitsRecovery(config)) {
-            return false;
+            return host.needsCertificates(line) && returnAsItWas(host, line, cluster, dialogue);
         }
         dialogue.say("The cluster "
                 + (cluster.back().recovering()
@@ -209,6 +216,14 @@ public final class JoinCommand extends HostCommand {
                     "former",
                     "if this host has served clients since the recovery, their changes are not in the recovered cluster: repeat them, and run 'coffer admin verify'");
         }
+        if (!confirmAndStop(dialogue)) {
+            return false;
+        }
+        comeBack(host, line, client, cluster, dialogue);
+        return true;
+    }
+
+    private boolean confirmAndStop(Dialogue dialogue) throws SetupException, InterruptedException {
         if (!confirm(dialogue)) {
             return false;
         }
@@ -216,8 +231,53 @@ public final class JoinCommand extends HostCommand {
             dialogue.change("Stopping " + NodeService.UNIT);
             service.stop();
         }
-        comeBack(host, line, client, cluster, dialogue);
         return true;
+    }
+
+    private static String ofAnother(ReturningHost host) throws IOException {
+        return "this host belongs to the cluster "
+                + host.identities().getFirst().cluster() + ", but the line is of another one";
+    }
+
+    /** A script that still has a line from before a renewal must not lead the host to an intruder with the former authority. */
+    private static void checkAuthority(ReturningHost host, JoinLine line, HostCheck cluster, Dialogue dialogue)
+            throws SetupException, IOException {
+        NodeIdentity own = host.identities().getFirst();
+        if (!own.cluster().equals(cluster.back().cluster())) {
+            throw new SetupException(ofAnother(host));
+        }
+        boolean leadsOn = line.token().isOfRecovery()
+                || AuthorityProbe.at(line.metaservers()).values().stream()
+                        .anyMatch(shown -> line.token().isFrom(shown)
+                                && !shown.getNotBefore()
+                                        .toInstant()
+                                        .isBefore(own.authority().getNotBefore().toInstant()));
+        if (!leadsOn
+                && !dialogue.agrees(
+                        "The line is of an earlier authority than this host's. Was the cluster recovered from an older backup?")) {
+            throw new SetupException(
+                    "the line is from before a renewal of the secrets. If the cluster was recovered from a backup of that time, run this command at a terminal, without --yes");
+        }
+    }
+
+    /** Brings a host back that a renewal has left out. */
+    private boolean returnAsItWas(ReturningHost host, JoinLine line, HostCheck cluster, Dialogue dialogue)
+            throws SetupException, StartException, JoinException, IOException, InterruptedException {
+        dialogue.say(
+                "The cluster has renewed its secrets without this host. It gets the new ones, and keeps its nodes and disks.");
+        dialogue.warn("trust", "if an intruder was on this host, reinstall its system first, and run the line then");
+        if (!confirmAndStop(dialogue)) {
+            return false;
+        }
+        try {
+            dialogue.change("Getting new certificates");
+            host.returnAsItWas(line, cluster);
+            return true;
+        } finally {
+            if (ownConfiguration().isEmpty()) {
+                files.handOver(List.of());
+            }
+        }
     }
 
     @Override
@@ -243,14 +303,7 @@ public final class JoinCommand extends HostCommand {
     @Override
     boolean resume(CombinedConfig config, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {
-        Optional<NodeIdentity> identity = HostFiles.identity(config);
-        if (identity.isPresent()) {
-            if (givenLine()
-                    .filter(line -> !line.token().isFrom(identity.get().authority()))
-                    .isPresent()) {
-                throw new SetupException("this host belongs to the cluster "
-                        + identity.get().cluster() + ", but the line is of another one");
-            }
+        if (HostFiles.identity(config).isPresent()) {
             return givenLine().isPresent() && rejoin(config, line(), dialogue);
         }
         if (config.metaserver().initialize()) {

@@ -83,6 +83,9 @@ public final class RecoverCommand extends HostCommand {
     @Mixin
     private ReturnOptions returning = new ReturnOptions();
 
+    /** Present once the metadata are recovered. */
+    private Optional<RenewalOffer> offer = Optional.empty();
+
     public RecoverCommand() {
         this(Machine.local());
     }
@@ -122,7 +125,7 @@ public final class RecoverCommand extends HostCommand {
         boolean hasSeeds = sealed.stream().anyMatch(seeds -> !seeds.isEmpty());
         if (seed.isEmpty() && hasSeeds && key.isPresent()) {
             throw new SetupException(
-                    "the recovery key does not open the backup on this host's disks: it was replaced, was never confirmed as a replacement, or is of another cluster");
+                    "the recovery key does not open the backup on this host's disks: it was replaced, was never confirmed as a replacement, or is of another cluster. If a renewal has left this host out, run this command on another one");
         }
         if (seed.isEmpty() && !hasOtherSource) {
             throw new SetupException(
@@ -227,6 +230,7 @@ public final class RecoverCommand extends HostCommand {
             dialogue.document().put("source", recovered.source());
             recovered.summary().forEach(dialogue.document()::putPOJO);
             dialogue.change("The metadata are recovered.");
+            offer = Optional.of(new RenewalOffer(machine, recovered.hosts()));
             recovered.steps().forEach(step -> dialogue.warn("next", step));
         } finally {
             if (ownConfiguration().isEmpty()) {
@@ -292,9 +296,17 @@ public final class RecoverCommand extends HostCommand {
         adviseOnLine(dialogue);
     }
 
-    private static void adviseOnLine(Dialogue dialogue) {
+    @Override
+    void afterEachRun(Dialogue dialogue) throws InterruptedException {
+        if (offer.isPresent()) {
+            offer.get().ask(dialogue);
+        }
+    }
+
+    private void adviseOnLine(Dialogue dialogue) {
         dialogue.say("\nThe other hosts start by themselves. One that is still missing can use the line for a day.");
         dialogue.say("Watch 'coffer admin status', and withdraw the line with 'coffer admin token delete "
                 + Invitation.RECOVERY_ID + "' when all are back.");
+        offer.ifPresent(renewal -> renewal.print(dialogue));
     }
 }

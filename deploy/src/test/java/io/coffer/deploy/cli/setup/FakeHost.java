@@ -55,6 +55,9 @@ final class FakeHost implements AutoCloseable {
     /** Whether the node is a process of its own, which {@link #close} kills. */
     boolean runsProcess;
 
+    /** A file of answers also suppresses the questions that have a default. */
+    boolean answersFromFile = true;
+
     private @Nullable NodeProcess separate;
     private final String name;
     private final ArrayNode devices = JSON.createArrayNode();
@@ -131,7 +134,7 @@ final class FakeHost implements AutoCloseable {
     }
 
     Run recover(String... options) throws IOException {
-        return run(new CommandLine(new RecoverCommand(machine())), withAnswers(options));
+        return run(new CommandLine(new RecoverCommand(machine())), answersFromFile ? withAnswers(options) : options);
     }
 
     /** Makes systemd report a running service, without starting a node. */

@@ -70,6 +70,7 @@ public final class AddressSignal implements AutoCloseable {
 
     private volatile SharedAddresses plan = SharedAddresses.NONE;
     private volatile @Nullable BooleanSupplier serving;
+    private volatile BooleanSupplier leftOut = () -> false;
 
     // Guarded by this.
     private List<LocalNetwork.Link> links = List.of();
@@ -100,6 +101,11 @@ public final class AddressSignal implements AutoCloseable {
     /** Tells that the ports of the gateway are open, and how to find out whether it can serve. Until then the host takes no address. */
     public void listens(BooleanSupplier canServe) {
         serving = canServe;
+    }
+
+    /** Tells how to find out, without waiting, that the cluster goes on without this host. The others may then no longer tell it who holds an address. */
+    public void standAsideWhile(BooleanSupplier isLeftOut) {
+        leftOut = isLeftOut;
     }
 
     /** Is raised when an address has come or gone on this host. */
@@ -142,7 +148,7 @@ public final class AddressSignal implements AutoCloseable {
         if (lines.isEmpty()) {
             unplannedNanos = ticker.nanos();
         }
-        if (closed || serving == null || !hasPassed(unplannedNanos, INTRODUCTION)) {
+        if (closed || serving == null || leftOut.getAsBoolean() || !hasPassed(unplannedNanos, INTRODUCTION)) {
             runtime.deleteRecursively(SIGNAL_FILE);
         } else {
             beat++;
