@@ -32,12 +32,14 @@ public final class NewNodeKey {
     private static final int MAX_BYTES = 2 * CertificateRequest.MAX_BYTES;
     private static final int FINGERPRINT_BYTES = 16;
 
-    private final PrivateKey privateKey;
+    private final UUID renewal;
+private final PrivateKey privateKey;
     private final ByteString request;
     private final String fingerprint;
 
     private NewNodeKey(FollowedRenewal stored) throws GeneralSecurityException {
-        this.privateKey = KeyFactory.getInstance("EC")
+        this.renewal = IdCodec.uuid(stored.getId());
+this.privateKey = KeyFactory.getInstance("EC")
                 .generatePrivate(new PKCS8EncodedKeySpec(stored.getKey().toByteArray()));
         this.request = stored.getCertificateRequest();
         this.fingerprint = fingerprint(CertificateRequest.publicKey(request.toByteArray()));
@@ -84,7 +86,9 @@ public final class NewNodeKey {
         return HexFormat.of().formatHex(Invitation.sha256(key.getEncoded()), 0, FINGERPRINT_BYTES);
     }
 
-    String fingerprint() {
+    boolean isFor(UUID id) { return renewal.equals(id); }
+
+String fingerprint() {
         return fingerprint;
     }
 

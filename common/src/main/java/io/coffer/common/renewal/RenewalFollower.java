@@ -47,7 +47,7 @@ public final class RenewalFollower {
     private volatile boolean isWanted;
 
     private Duration pause = IDLE;
-    private @Nullable UUID followed;
+    private @Nullable NewNodeKey newKey;
     private String finished = "";
     private String problem = "";
 
@@ -108,14 +108,14 @@ public final class RenewalFollower {
                 .filter(one -> one.isRunning() && one.step() != RenewalStep.PREPARED)
                 .filter(one -> one.trusts(self.node()) && !one.hasFailed());
         if (running.isEmpty()) {
-            NewNodeKey.destroy(parts.keys);
+            NewNodeKey.destroy(parts.keys); newKey = null;
             pause = IDLE;
             return;
         }
         Renewal renewal = running.get();
-        NewNodeKey key = NewNodeKey.findOrMake(parts.keys, renewal.id(), self.node(), parts.random);
-        if (!renewal.id().equals(followed)) {
-            followed = renewal.id();
+        NewNodeKey key = newKey;
+if (key == null || !key.isFor(renewal.id())) {
+key = NewNodeKey.findOrMake(parts.keys, renewal.id(), self.node(), parts.random); newKey = key;
             finished = "";
             problem = "";
             LOG.info("the {} takes part in a renewal of secrets with the key {}", self.self(), key.fingerprint());
@@ -148,7 +148,7 @@ public final class RenewalFollower {
         } catch (Exception e) {
             String cause = String.valueOf(e.getMessage());
             if (!cause.equals(problem)) {
-                LOG.warn("this node cannot {} yet", step.words(), e);
+                LOG.warn("this node cannot {} yet: {}", step.words(), e.toString());
             }
             problem = cause;
         }

@@ -349,8 +349,7 @@ public final class RenewalDriver {
                             .formatted(label(node), address, member.get().from()));
             return NOTHING;
         }
-        PublicKey key =
-                CertificateRequest.publicKey(request.getCertificateRequest().toByteArray());
+        
         synchronized (this) {
             DrivenRenewal own = driven;
             if (own == null
@@ -361,7 +360,7 @@ public final class RenewalDriver {
             RenewalStep step = own.renewal().step();
             boolean admitted = step.isAfter(RenewalStep.PRESENT)
                     ? isCertified
-                    : step != RenewalStep.PREPARED && admit(own, node, key);
+                    : step != RenewalStep.PREPARED && admit(own, node, newKey(request));
             if (!admitted || awaited == null || !awaited.contains(node)) {
                 return NOTHING;
             }
@@ -373,7 +372,7 @@ public final class RenewalDriver {
                 return NOTHING;
             }
             note(node, request.getProblem().isEmpty() ? "" : label(node) + ": " + request.getProblem());
-            return instruction(own, caller.identity(), key, request.getHostsList());
+            return instruction(own, caller.identity(), request);
         }
     }
 
@@ -397,7 +396,7 @@ public final class RenewalDriver {
         return true;
     }
 
-    private FollowResponse instruction(DrivenRenewal own, PeerIdentity node, PublicKey key, List<String> hosts)
+    private FollowResponse instruction(DrivenRenewal own, PeerIdentity node, FollowRequest request)
             throws CertificateException {
         RenewalStep step = own.renewal().step();
         FollowResponse.Builder answer = FollowResponse.newBuilder()
@@ -409,7 +408,7 @@ public final class RenewalDriver {
                 throw new CertificateException(label(node.node()) + " has another role");
             }
             answer.setCertificate(ByteString.copyFrom(own.authority()
-                    .issue(key, node, hosts, parts.clock.now(), CertificateAuthority.NODE_LIFE)
+                    .issue(newKey(request), node, request.getHostsList(), parts.clock.now(), CertificateAuthority.NODE_LIFE)
                     .getEncoded()));
         }
         if ((step == RenewalStep.SHARE_KEY || step == RenewalStep.USE_KEY) && node.role() != Node.Role.DATASERVER) {
@@ -419,7 +418,9 @@ public final class RenewalDriver {
         return answer.build();
     }
 
-    private synchronized void note(NodeId node, String problem) {
+    private static PublicKey newKey(FollowRequest request) throws CertificateException { return CertificateRequest.publicKey(request.getCertificateRequest().toByteArray()); }
+
+private synchronized void note(NodeId node, String problem) {
         problems.put(node, problem);
     }
 
