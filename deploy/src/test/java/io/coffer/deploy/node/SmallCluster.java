@@ -1,5 +1,6 @@
 package io.coffer.deploy.node;
 
+import io.coffer.deploy.config.RootCredentials;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.config.HostPort;
@@ -56,7 +57,7 @@ final class SmallCluster implements AutoCloseable {
     private final Map<String, HostPort> ports = new HashMap<>();
     private final Set<Integer> taken = new HashSet<>();
     private final HttpClient http = HttpClient.newHttpClient();
-    private final RequestSigner signer = new RequestSigner(ACCESS_KEY, Secret.of(SECRET_KEY), "us-east-1", "s3");
+    
     private final Path directory;
     private final TracingConfig tracing;
     private final Duration drain;
@@ -70,7 +71,8 @@ final class SmallCluster implements AutoCloseable {
     private final HostPort secondAdmin = free();
     private final HostPort dataserverAdmin = free();
     private final HostPort gatewayAdmin = free();
-    private boolean readFiles;
+    private volatile RootCredentials root = new RootCredentials(ACCESS_KEY, SECRET_KEY, false);
+private boolean readFiles;
     private List<String> trustedNetworks = List.of();
     private AlarmsConfig alarms = new AlarmsConfig();
     private SftpConfig sftp = new SftpConfig();
@@ -274,7 +276,10 @@ final class SmallCluster implements AutoCloseable {
         environment = Map.of();
     }
 
-    /** Stops what was started last. */
+    /** Sets the root key for the requests of this class, which a renewal replaces. */
+void signWith(String accessKey, String secretKey) { root = new RootCredentials(accessKey, secretKey, false); }
+
+/** Stops what was started last. */
     void stopLast() {
         processes.pop().close();
     }
@@ -401,7 +406,7 @@ final class SmallCluster implements AutoCloseable {
     /** The metaserver's. */
     AdminClient admin() {
         return new AdminClient(
-                URI.create("http://" + metaserverAdmin), ACCESS_KEY, SECRET_KEY, Trust.SYSTEM, () -> clock.now());
+                URI.create("http://" + metaserverAdmin), root.accessKey(), root.secretKey(), Trust.SYSTEM, () -> clock.now());
     }
 
     /** A port below the ephemeral range, so that no outgoing connection takes it before its server starts. */
@@ -421,7 +426,7 @@ final class SmallCluster implements AutoCloseable {
     /** A signed S3 request. */
     HttpResponse<byte[]> request(String method, String path, byte[] body, Header... more)
             throws IOException, InterruptedException {
-        return request(signer, method, path, body, more);
+        return request(new RequestSigner(root.accessKey(), Secret.of(root.secretKey()), "us-east-1", "s3"), method, path, body, more);
     }
 
     HttpResponse<byte[]> request(RequestSigner sender, String method, String path, byte[] body, Header... more)
