@@ -33,13 +33,13 @@ public final class NewNodeKey {
     private static final int FINGERPRINT_BYTES = 16;
 
     private final UUID renewal;
-private final PrivateKey privateKey;
+    private final PrivateKey privateKey;
     private final ByteString request;
     private final String fingerprint;
 
     private NewNodeKey(FollowedRenewal stored) throws GeneralSecurityException {
         this.renewal = IdCodec.uuid(stored.getId());
-this.privateKey = KeyFactory.getInstance("EC")
+        this.privateKey = KeyFactory.getInstance("EC")
                 .generatePrivate(new PKCS8EncodedKeySpec(stored.getKey().toByteArray()));
         this.request = stored.getCertificateRequest();
         this.fingerprint = fingerprint(CertificateRequest.publicKey(request.toByteArray()));
@@ -86,9 +86,11 @@ this.privateKey = KeyFactory.getInstance("EC")
         return HexFormat.of().formatHex(Invitation.sha256(key.getEncoded()), 0, FINGERPRINT_BYTES);
     }
 
-    boolean isFor(UUID id) { return renewal.equals(id); }
+    boolean isFor(UUID id) {
+        return renewal.equals(id);
+    }
 
-String fingerprint() {
+    String fingerprint() {
         return fingerprint;
     }
 

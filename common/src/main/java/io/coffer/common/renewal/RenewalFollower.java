@@ -20,7 +20,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,14 +107,16 @@ public final class RenewalFollower {
                 .filter(one -> one.isRunning() && one.step() != RenewalStep.PREPARED)
                 .filter(one -> one.trusts(self.node()) && !one.hasFailed());
         if (running.isEmpty()) {
-            NewNodeKey.destroy(parts.keys); newKey = null;
+            NewNodeKey.destroy(parts.keys);
+            newKey = null;
             pause = IDLE;
             return;
         }
         Renewal renewal = running.get();
         NewNodeKey key = newKey;
-if (key == null || !key.isFor(renewal.id())) {
-key = NewNodeKey.findOrMake(parts.keys, renewal.id(), self.node(), parts.random); newKey = key;
+        if (key == null || !key.isFor(renewal.id())) {
+            key = NewNodeKey.findOrMake(parts.keys, renewal.id(), self.node(), parts.random);
+            newKey = key;
             finished = "";
             problem = "";
             LOG.info("the {} takes part in a renewal of secrets with the key {}", self.self(), key.fingerprint());

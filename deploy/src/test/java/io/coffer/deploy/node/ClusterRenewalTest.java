@@ -1,26 +1,17 @@
 package io.coffer.deploy.node;
 
-import io.coffer.gateway.access.auth.RequestSigner;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLException;
-import java.net.Socket;
-import java.util.EnumSet;
-import java.util.Arrays;
-import io.coffer.gateway.access.auth.Secret;
-import io.coffer.common.config.HostPort;
-import io.coffer.gateway.store.kms.LocalRootKey;
-import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import static io.coffer.deploy.node.RenewingCluster.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.renewal.Renewal;
@@ -37,10 +28,13 @@ import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.role.KeyChecks;
-
+import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PreparedRenewal;
+import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.metaserver.join.AuthorityDocument;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +45,8 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -60,7 +55,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,7 +110,8 @@ final class ClusterRenewalTest {
             cluster.startGateway("");
             load.verify();
             assertThat(cluster.request("GET", "/", new byte[0]).statusCode()).isEqualTo(200);
-            assertThat(cluster.request(signer(SmallCluster.ACCESS_KEY, SmallCluster.SECRET_KEY), "GET", "/", new byte[0])
+            assertThat(cluster.request(
+                                    signer(SmallCluster.ACCESS_KEY, SmallCluster.SECRET_KEY), "GET", "/", new byte[0])
                             .statusCode())
                     .isEqualTo(403);
             cluster.startDataserver("later", cluster.token("dataserver"));
@@ -139,7 +138,8 @@ final class ClusterRenewalTest {
 
     @Test
     void anAuthorityIsRenewedWithoutACommandAYearBeforeItExpires() throws Exception {
-        Instant founded = Instant.now().minus(CertificateAuthority.AUTHORITY_LIFE).plus(Duration.ofDays(367));
+        Instant founded =
+                Instant.now().minus(CertificateAuthority.AUTHORITY_LIFE).plus(Duration.ofDays(367));
         CertificateAuthority old = CertificateAuthority.make(new ClusterId(UUID.randomUUID()), founded, random);
         Files.write(Files.createDirectories(temp.resolve("meta/keys")).resolve("authority.pem"), old.encode());
         try (SmallCluster cluster = new SmallCluster(temp)) {
@@ -148,7 +148,8 @@ final class ClusterRenewalTest {
             assertThat(renewing.last()).isNull();
 
             cluster.stop();
-            cluster.setClock(() -> System.currentTimeMillis() + Duration.ofDays(3).toMillis());
+            cluster.setClock(
+                    () -> System.currentTimeMillis() + Duration.ofDays(3).toMillis());
             cluster.startMetaserver();
             cluster.startDataserver("");
             cluster.startGateway("");
@@ -158,9 +159,11 @@ final class ClusterRenewalTest {
             for (String node : List.of("meta", "data", "gate")) {
                 assertThat(renewing.identity(node).trusted())
                         .singleElement()
-                        .matches(authority -> authority.getNotAfter().after(old.certificate().getNotAfter()));
+                        .matches(authority ->
+                                authority.getNotAfter().after(old.certificate().getNotAfter()));
             }
-            assertThat(cluster.request("PUT", "/later", new byte[0]).statusCode()).isEqualTo(200);
+            assertThat(cluster.request("PUT", "/later", new byte[0]).statusCode())
+                    .isEqualTo(200);
             cluster.startDataserver("later", cluster.token("dataserver"));
         }
     }
@@ -183,8 +186,8 @@ final class ClusterRenewalTest {
                 new KeyManager[] {tls.keyManager()},
                 new TrustManager[] {tls.trustManager(EnumSet.allOf(Node.Role.class))},
                 null);
-        for (HostPort port : List.of(
-                cluster.addresses().get(1), cluster.metaserver().raft().address())) {
+        for (HostPort port :
+                List.of(cluster.addresses().get(1), cluster.metaserver().raft().address())) {
             try (Socket socket = context.getSocketFactory().createSocket(port.host(), port.port())) {
                 socket.setSoTimeout(120_000);
                 assertThatThrownBy(() -> socket.getInputStream().read())
@@ -219,7 +222,9 @@ final class ClusterRenewalTest {
             ByteBuffer authority = value(metadata, ValueNames.AUTHORITY);
             assertThatThrownBy(() -> AuthorityDocument.open(authority, oldKey, random))
                     .isInstanceOf(IllegalStateException.class);
-            assertThat(StandardCharsets.ISO_8859_1.decode(value(metadata, ValueNames.KEY_STORE)).toString())
+            assertThat(StandardCharsets.ISO_8859_1
+                            .decode(value(metadata, ValueNames.KEY_STORE))
+                            .toString())
                     .contains("key:")
                     .doesNotContain(new LocalRootKey(oldKey, random).name());
         }
@@ -266,7 +271,8 @@ final class ClusterRenewalTest {
             try (AdminClient admin = cluster.admin()) {
                 admin.post(Map.of("name", "team"), "accounts");
                 JsonNode key = admin.post(Map.of("account", "team"), "keys");
-                customer = signer(key.path("accessKey").asString(), key.path("secretKey").asString());
+                customer = signer(
+                        key.path("accessKey").asString(), key.path("secretKey").asString());
             }
             send("PUT", "/load", new byte[0]);
             Thread.ofPlatform().daemon().start(task);

@@ -1,6 +1,5 @@
 package io.coffer.deploy.node;
 
-import io.coffer.deploy.config.RootCredentials;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.config.HostPort;
@@ -16,6 +15,7 @@ import io.coffer.deploy.config.Listen;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.RolesConfig;
+import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.SftpConfig;
 import io.coffer.deploy.config.TracingConfig;
 import io.coffer.gateway.access.auth.RequestSigner;
@@ -57,7 +57,7 @@ final class SmallCluster implements AutoCloseable {
     private final Map<String, HostPort> ports = new HashMap<>();
     private final Set<Integer> taken = new HashSet<>();
     private final HttpClient http = HttpClient.newHttpClient();
-    
+
     private final Path directory;
     private final TracingConfig tracing;
     private final Duration drain;
@@ -72,7 +72,7 @@ final class SmallCluster implements AutoCloseable {
     private final HostPort dataserverAdmin = free();
     private final HostPort gatewayAdmin = free();
     private volatile RootCredentials root = new RootCredentials(ACCESS_KEY, SECRET_KEY, false);
-private boolean readFiles;
+    private boolean readFiles;
     private List<String> trustedNetworks = List.of();
     private AlarmsConfig alarms = new AlarmsConfig();
     private SftpConfig sftp = new SftpConfig();
@@ -277,9 +277,11 @@ private boolean readFiles;
     }
 
     /** Sets the root key for the requests of this class, which a renewal replaces. */
-void signWith(String accessKey, String secretKey) { root = new RootCredentials(accessKey, secretKey, false); }
+    void signWith(String accessKey, String secretKey) {
+        root = new RootCredentials(accessKey, secretKey, false);
+    }
 
-/** Stops what was started last. */
+    /** Stops what was started last. */
     void stopLast() {
         processes.pop().close();
     }
@@ -406,7 +408,11 @@ void signWith(String accessKey, String secretKey) { root = new RootCredentials(a
     /** The metaserver's. */
     AdminClient admin() {
         return new AdminClient(
-                URI.create("http://" + metaserverAdmin), root.accessKey(), root.secretKey(), Trust.SYSTEM, () -> clock.now());
+                URI.create("http://" + metaserverAdmin),
+                root.accessKey(),
+                root.secretKey(),
+                Trust.SYSTEM,
+                () -> clock.now());
     }
 
     /** A port below the ephemeral range, so that no outgoing connection takes it before its server starts. */
@@ -426,7 +432,12 @@ void signWith(String accessKey, String secretKey) { root = new RootCredentials(a
     /** A signed S3 request. */
     HttpResponse<byte[]> request(String method, String path, byte[] body, Header... more)
             throws IOException, InterruptedException {
-        return request(new RequestSigner(root.accessKey(), Secret.of(root.secretKey()), "us-east-1", "s3"), method, path, body, more);
+        return request(
+                new RequestSigner(root.accessKey(), Secret.of(root.secretKey()), "us-east-1", "s3"),
+                method,
+                path,
+                body,
+                more);
     }
 
     HttpResponse<byte[]> request(RequestSigner sender, String method, String path, byte[] body, Header... more)

@@ -349,7 +349,7 @@ public final class RenewalDriver {
                             .formatted(label(node), address, member.get().from()));
             return NOTHING;
         }
-        
+
         synchronized (this) {
             DrivenRenewal own = driven;
             if (own == null
@@ -408,7 +408,12 @@ public final class RenewalDriver {
                 throw new CertificateException(label(node.node()) + " has another role");
             }
             answer.setCertificate(ByteString.copyFrom(own.authority()
-                    .issue(newKey(request), node, request.getHostsList(), parts.clock.now(), CertificateAuthority.NODE_LIFE)
+                    .issue(
+                            newKey(request),
+                            node,
+                            request.getHostsList(),
+                            parts.clock.now(),
+                            CertificateAuthority.NODE_LIFE)
                     .getEncoded()));
         }
         if ((step == RenewalStep.SHARE_KEY || step == RenewalStep.USE_KEY) && node.role() != Node.Role.DATASERVER) {
@@ -418,9 +423,11 @@ public final class RenewalDriver {
         return answer.build();
     }
 
-    private static PublicKey newKey(FollowRequest request) throws CertificateException { return CertificateRequest.publicKey(request.getCertificateRequest().toByteArray()); }
+    private static PublicKey newKey(FollowRequest request) throws CertificateException {
+        return CertificateRequest.publicKey(request.getCertificateRequest().toByteArray());
+    }
 
-private synchronized void note(NodeId node, String problem) {
+    private synchronized void note(NodeId node, String problem) {
         problems.put(node, problem);
     }
 

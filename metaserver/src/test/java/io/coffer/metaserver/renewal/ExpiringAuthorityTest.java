@@ -32,8 +32,10 @@ final class ExpiringAuthorityTest {
 
     @Test
     void onlyAStalledAutomaticRenewalIsReplaced() {
-        assertThat(due(300, Node.State.UP, running(Renewal.Scope.AUTHORITY, 300))).isZero();
-        assertThat(due(300, Node.State.UP, running(Renewal.Scope.AUTHORITY, 302))).isEqualTo(2);
+        assertThat(due(300, Node.State.UP, running(Renewal.Scope.AUTHORITY, 300)))
+                .isZero();
+        assertThat(due(300, Node.State.UP, running(Renewal.Scope.AUTHORITY, 302)))
+                .isEqualTo(2);
         assertThat(due(300, Node.State.UP, running(Renewal.Scope.CLUSTER, 302))).isZero();
     }
 
@@ -56,6 +58,13 @@ final class ExpiringAuthorityTest {
 
     private static Node node(int number, Node.State state) {
         return new Node(
-                new NodeId(new UUID(0, number)), Node.Role.METASERVER, "n" + number, "s/r/" + number, "", "", state, false);
+                new NodeId(new UUID(0, number)),
+                Node.Role.METASERVER,
+                "n" + number,
+                "s/r/" + number,
+                "",
+                "",
+                state,
+                false);
     }
 }

@@ -25,11 +25,14 @@ final class RenewalSim {
     private static final String INTRUDER = "10.9.9.9";
 
     @ParameterizedTest
-    @EnumSource(value = RenewalStep.class, mode = EnumSource.Mode.EXCLUDE, names = {"PREPARED", "DONE"})
+    @EnumSource(
+            value = RenewalStep.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"PREPARED", "DONE"})
     void itGoesOnAfterAllNodesAreKilledInAStep(RenewalStep step) throws Exception {
         try (SimulatedCluster cluster = new SimulatedCluster(step.ordinal())) {
             cluster.begin(cluster.trusted.getFirst(), Scope.CLUSTER);
-            
+
             cluster.stopBefore = step;
             cluster.runUntil(() -> cluster.stored().step() == step);
             for (SimulatedNode node : cluster.trusted) {
@@ -111,7 +114,10 @@ final class RenewalSim {
             cluster.trusted.remove(real);
             cluster.strangers.add(new SimulatedNode(cluster, real.id, real.role, INTRUDER));
             cluster.runUntil(() -> !cluster.stored().problem().isEmpty()
-                    && cluster.stored().members().stream().filter(Renewal.Member::awaited).count() == 1);
+                    && cluster.stored().members().stream()
+                                    .filter(Renewal.Member::awaited)
+                                    .count()
+                            == 1);
 
             assertThat(cluster.stored().step()).isEqualTo(RenewalStep.TRUST);
             assertThat(cluster.stored().problem()).contains("calls from 10.9.9.9 instead of 10.0.0.3");

@@ -61,8 +61,8 @@ final class SimulatedCluster implements RenewalDriver.Work, AutoCloseable {
     /** The probability with which a call or a piece of work fails. */
     double failures;
 
-/** The step that does not begin while this is set. */
-RenewalStep stopBefore;
+    /** The step that does not begin while this is set. */
+    RenewalStep stopBefore;
 
     SimulatedCluster(long seed) throws IOException, GeneralSecurityException {
         random = new SplittableRandom(seed);
@@ -76,7 +76,8 @@ RenewalStep stopBefore;
                 Duration.ofMinutes(1));
         for (int host = 1; host <= 3; host++) {
             for (Node.Role role : List.of(Node.Role.METASERVER, Node.Role.GATEWAY, Node.Role.DATASERVER)) {
-                trusted.add(new SimulatedNode(this, new NodeId(new UUID(2, trusted.size() + 1)), role, "10.0.0." + host));
+                trusted.add(
+                        new SimulatedNode(this, new NodeId(new UUID(2, trusted.size() + 1)), role, "10.0.0." + host));
             }
         }
         map = ClusterMap.of(1, trusted.stream().map(SimulatedNode::onMap).toList(), List.of(), List.of(), List.of());
@@ -192,7 +193,9 @@ RenewalStep stopBefore;
                 if (!one.trusts(other)) {
                     throw new AssertionError(one.id + " refuses " + other.id + " in " + stored());
                 }
-                if (one.hasKey() && other.hasKey() && !one.key.get().versions().contains(other.key.get().sealing())) {
+                if (one.hasKey()
+                        && other.hasKey()
+                        && !one.key.get().versions().contains(other.key.get().sealing())) {
                     throw new AssertionError(one.id + " cannot open the secrets of " + other.id + " in " + stored());
                 }
             }
@@ -209,7 +212,8 @@ RenewalStep stopBefore;
         boolean isWhole = done.scope() == Renewal.Scope.CLUSTER;
         for (SimulatedNode node : trusted) {
             node.restart();
-            assertThat(node.identity.get().trusted()).containsExactly(made.authority().certificate());
+            assertThat(node.identity.get().trusted())
+                    .containsExactly(made.authority().certificate());
             if (node.hasKey()) {
                 assertThat(node.key.get().first()).isEqualTo(firstKey);
                 assertThat(node.key.get().sealing()).isEqualTo(isWhole ? made.key() : firstKey);
@@ -222,7 +226,9 @@ RenewalStep stopBefore;
         for (SimulatedNode stranger : strangers) {
             assertThat(stranger.answers)
                     .as("the secrets that a stranger has got")
-                    .noneMatch(answer -> made.authority().certificate().equals(stranger.identity.get().authority())
+                    .noneMatch(answer -> made.authority()
+                                    .certificate()
+                                    .equals(stranger.identity.get().authority())
                             || (!answer.getClusterKey().isEmpty()
                                     && ClusterKey.of(answer.getClusterKey().toByteArray())
                                             .versions()
@@ -252,8 +258,10 @@ RenewalStep stopBefore;
     public boolean perform(DrivenRenewal driven) throws IOException {
         maybeFail();
         Renewal renewal = driven.renewal();
-        if (renewal.step() == stopBefore) { return false; }
-renewals.put(renewal.id(), driven);
+        if (renewal.step() == stopBefore) {
+            return false;
+        }
+        renewals.put(renewal.id(), driven);
         if (renewal.step() != RenewalStep.MASTER_KEYS) {
             note(renewal, renewal.step());
         }

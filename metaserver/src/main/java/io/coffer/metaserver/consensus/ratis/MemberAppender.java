@@ -51,6 +51,9 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
     /** Only an answer after this time allows the steady path. */
     private volatile Timestamp unsteadyUntil = Timestamp.currentTime();
 
+    /** The time since which the member has been sent the whole log, has not confirmed it, and owes no answer. Used by the appender's thread. */
+    private @Nullable Timestamp unconfirmedSince;
+
     /** The checkpoint that the member is being sent. */
     private volatile @Nullable SnapshotInfo sent;
 
@@ -111,6 +114,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
     public boolean shouldSendAppendEntries() {
         SteadyAppends current = steady;
         if (current == null) {
+            repeatUnconfirmed();
             beginSteady();
         } else {
             boolean drained = current.drain();
@@ -124,6 +128,29 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
             }
         }
         return !isSteady() && super.shouldSendAppendEntries();
+    }
+
+    /**
+     * Sends the last entry again if its answer was lost with a connection. Ratis would send only heartbeats until the next entry, and those confirm
+     * nothing. The group may propose no further entry before this one is committed, and would then stall for ever.
+     */
+    private void repeatUnconfirmed() {
+        FollowerInfo member = getFollower();
+        long last = member.getNextIndex() - 1;
+        Timestamp since = unconfirmedSince;
+        if (sent != null
+                || hasPendingDataRequests()
+                || has() >= last
+                || last != getRaftLog().getNextIndex() - 1) {
+            unconfirmedSince = null;
+        } else if (since == null) {
+            unconfirmedSince = Timestamp.currentTime();
+        } else if (member.getLastRpcResponseTime().compareTo(since) > 0
+                && getRaftLog().getTermIndex(last) != null
+                && getPrevious(last) != null) {
+            unconfirmedSince = null;
+            member.computeNextIndex(next -> has() >= last ? next : Math.min(next, last));
+        }
     }
 
     /** Begins the steady path if the member has confirmed all that it was sent. */
