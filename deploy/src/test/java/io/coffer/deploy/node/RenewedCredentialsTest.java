@@ -36,7 +36,10 @@ final class RenewedCredentialsTest {
     @TempDir
     private Path directory;
 
-    private SmallCluster cluster;
+    @TempDir
+private Path working;
+
+private SmallCluster cluster;
 
     private record Outcome(int code, String out, String err) {}
 
@@ -85,7 +88,7 @@ final class RenewedCredentialsTest {
     }
 
     private RootCredentials savedKey() throws IOException {
-        try (Stream<Path> all = Files.list(directory)) {
+        try (Stream<Path> all = Files.list(working)) {
             List<Path> files =
                     all.filter(file -> file.toString().endsWith(".env")).toList();
             assertThat(files).hasSize(1);
@@ -124,7 +127,7 @@ final class RenewedCredentialsTest {
                 : Map.of("COFFER_ACCESS_KEY", key.accessKey(), "COFFER_SECRET_KEY", key.secretKey());
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = new AdminCommand(environment, directory.toFile(), directory.toFile())
+        int code = new AdminCommand(environment, working.toFile(), directory.toFile())
                 .commandLine(words)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setOut(new PrintWriter(out))
