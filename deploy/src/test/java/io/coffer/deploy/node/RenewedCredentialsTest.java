@@ -37,9 +37,9 @@ final class RenewedCredentialsTest {
     private Path directory;
 
     @TempDir
-private Path working;
+    private Path working;
 
-private SmallCluster cluster;
+    private SmallCluster cluster;
 
     private record Outcome(int code, String out, String err) {}
 

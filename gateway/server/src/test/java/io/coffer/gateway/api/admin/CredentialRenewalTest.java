@@ -183,17 +183,17 @@ final class CredentialRenewalTest extends FactorFixture {
     }
 
     @Test
-void rootOnAHostNeedsNoSecondFactorForARenewalAndOnlyForThat() throws Exception {
-require(true);
-use(hostKey("AAAAAA"));
-assertThat(send("POST secrets/renewal {}").text()).doesNotContain(NEEDED, "ApprovalRequired");
-refused(send("POST keys {'account':'lab'}"), 403, NEEDED);
-now += Duration.ofHours(1).toMillis();
-refused(send("POST secrets/renewal {}"), 403, NEEDED);
-}
+    void rootOnAHostNeedsNoSecondFactorForARenewalAndOnlyForThat() throws Exception {
+        require(true);
+        use(hostKey("AAAAAA"));
+        assertThat(send("POST secrets/renewal {}").text()).doesNotContain(NEEDED, "ApprovalRequired");
+        refused(send("POST keys {'account':'lab'}"), 403, NEEDED);
+        now += Duration.ofHours(1).toMillis();
+        refused(send("POST secrets/renewal {}"), 403, NEEDED);
+    }
 
-@Test
-void onlyAKeyThatItsHostHasJustMadeProvesRootOnThatHost() throws Exception {
+    @Test
+    void onlyAKeyThatItsHostHasJustMadeProvesRootOnThatHost() throws Exception {
         Safeguards safeguards = identities.safeguards();
         Key copied = hostKey("AAAAAA");
         now += Duration.ofHours(1).toMillis();
