@@ -129,6 +129,7 @@ export const de: typeof en = {
     BUCKET_OUTGROWS_GROUP: "Bucket entwächst seiner Gruppe",
     CERTIFICATE_ORDER_FAILED: "Zertifikatsbestellung fehlgeschlagen",
     CERTIFICATE_EXPIRING: "Zertifikat läuft bald ab",
+    CERTIFICATE_SWITCH_DUE: "Clients sehen frühere Schlüssel",
     JOB_LATE: "Job im Verzug",
     JOB_FAILING: "Job schlägt fehl",
     ENCRYPTION_STALLED: "Verschlüsselung alter Objekte stockt",

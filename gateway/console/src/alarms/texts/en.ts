@@ -121,6 +121,7 @@ export const en = {
     BUCKET_OUTGROWS_GROUP: "Bucket outgrows its group",
     CERTIFICATE_ORDER_FAILED: "Certificate order failed",
     CERTIFICATE_EXPIRING: "Certificate expires soon",
+    CERTIFICATE_SWITCH_DUE: "Clients see former keys",
     JOB_LATE: "Job late",
     JOB_FAILING: "Job failing",
     ENCRYPTION_STALLED: "Encryption of old objects stalled",

@@ -119,6 +119,7 @@ export const ko: typeof en = {
     BUCKET_OUTGROWS_GROUP: "버킷이 그룹 한도 초과",
     CERTIFICATE_ORDER_FAILED: "인증서 발급 실패",
     CERTIFICATE_EXPIRING: "인증서 곧 만료",
+    CERTIFICATE_SWITCH_DUE: "클라이언트에 이전 키 사용 중",
     JOB_LATE: "작업 지연",
     JOB_FAILING: "작업 실패",
     ENCRYPTION_STALLED: "이전 객체 암호화 중단됨",

@@ -88,6 +88,7 @@ export const de: typeof en = {
     DOMAIN: "Eigene Domain",
     NODE: "Knoten",
     AUTHORITY: "CA des Clusters",
+    FORMER_AUTHORITY: "Frühere CA des Clusters",
     ACME: "Per ACME bestellt",
   },
   validity: {

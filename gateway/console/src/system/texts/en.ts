@@ -84,6 +84,7 @@ export const en = {
     DOMAIN: "Custom domain",
     NODE: "Node",
     AUTHORITY: "The cluster's authority",
+    FORMER_AUTHORITY: "The former authority",
     ACME: "Ordered by ACME",
   },
   validity: {

@@ -84,6 +84,7 @@ export const ko: typeof en = {
     DOMAIN: "사용자 도메인",
     NODE: "노드",
     AUTHORITY: "클러스터 인증 기관",
+    FORMER_AUTHORITY: "이전 클러스터 인증 기관",
     ACME: "ACME로 발급",
   },
   validity: {

@@ -203,7 +203,7 @@ final class UpkeepAlarms {
                             "Clients still recognise the store by keys from before the renewal. Anybody who has copied those can impersonate it.",
                             hasRoots
                                     ? "Give all clients the output of 'coffer admin certificate authority'. Then run 'coffer admin certificate switch'."
-                                    : "Run 'coffer admin certificate switch'. Then give clients the new self-signed certificate and SFTP host keys, if they use those."));
+                                    : "Switch with 'coffer admin certificate switch'. Then give clients the new self-signed certificate and SFTP host keys, if they use those."));
         }
     }
 

@@ -161,6 +161,15 @@ final class HostCertificatesTest {
     }
 
     @Test
+    void aCertificateOfTheClusterYieldsToTheOperatorsDespiteItsLaterExpiry() throws Exception {
+        given.add(new HostCertificate("issued", null, shared("store-1.example.org")));
+        TestCertificate own = pair("a.crt", "a.key", NOW, "store-1.example.org");
+        try (HttpServer server = start(HttpLimits.DEFAULT)) {
+            assertShown(server, "store-1.example.org", own);
+        }
+    }
+
+    @Test
     void theSharedNameAndEachAddressHaveTheirOwnCertificates() throws Exception {
         TlsIdentity name = shared("s3.example.org", "*.s3.example.org");
         TlsIdentity address = shared("127.0.0.1");

@@ -190,6 +190,18 @@ class HttpTlsTest {
         assertThat(TlsIdentity.loadOrMake(files(), HOSTS, late)).isEqualTo(second);
     }
 
+    @Test
+    void aSwitchReplacesASelfMadeCertificateOnceEvenIfItsTimeIsAhead() throws Exception {
+        TlsIdentity first = identity();
+        assertThat(first.madeSince(Instant.EPOCH, files(), HOSTS)).isEqualTo(first);
+
+        Instant switched = Instant.now().plus(Duration.ofMinutes(5));
+        TlsIdentity second = first.madeSince(switched, files(), HOSTS);
+        assertThat(second).isNotEqualTo(first).isEqualTo(identity());
+        assertThat(first.madeSince(switched, files(), HOSTS)).isEqualTo(second);
+        assertThat(second.madeSince(switched, files(), HOSTS)).isEqualTo(second);
+    }
+
     /** A server may end when it has replaced the key, and not yet the certificate. */
     @Test
     void aSelfMadeCertificateOfAnotherKeyIsMadeAnew() throws Exception {
