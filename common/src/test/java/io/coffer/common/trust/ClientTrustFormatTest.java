@@ -1,15 +1,17 @@
 package io.coffer.common.trust;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
+import io.coffer.common.rpc.ConstrainedAuthority;
+import io.coffer.common.rpc.TestAuthority;
+import io.coffer.common.seal.ClusterKey;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
-import java.security.cert.X509Certificate;
-import java.security.SecureRandom;
-import io.coffer.common.seal.ClusterKey;
-import io.coffer.common.rpc.TestAuthority;
-import io.coffer.common.rpc.ConstrainedAuthority;
+import org.junit.jupiter.api.Test;
+
 final class ClientTrustFormatTest {
     private final SecureRandom random = new SecureRandom();
 
@@ -21,15 +23,18 @@ final class ClientTrustFormatTest {
     void theLinesHaveTheSwitchAndThenEachAuthorityWithItsGrants() throws Exception {
         X509Certificate former = new TestAuthority().authority().certificate();
         X509Certificate next = new TestAuthority().authority().certificate();
-        ConstrainedAuthority granted = new ConstrainedAuthority(former, List.of()).permitting(List.of(List.of("store-1")), random);
+        ConstrainedAuthority granted =
+                new ConstrainedAuthority(former, List.of()).permitting(List.of(List.of("store-1")), random);
         ConstrainedAuthority.Grant grant = granted.grants().getFirst();
-        ClientTrust trust = new ClientTrust(List.of(granted, new ConstrainedAuthority(next, List.of())), true, 2, 1_700_000_000_000L);
+        ClientTrust trust = new ClientTrust(
+                List.of(granted, new ConstrainedAuthority(next, List.of())), true, 2, 1_700_000_000_000L);
         String text = "true\t2\t1700000000000\n%s\t%s\t%s\n%s\n"
                 .formatted(base64(former), base64(grant.intermediate()), base64(grant.root()), base64(next));
 
         assertThat(StandardCharsets.US_ASCII.decode(trust.encode()).toString()).isEqualTo(text);
         assertThat(ClientTrust.decode(StandardCharsets.US_ASCII.encode(text))).isEqualTo(trust);
-        assertThat(ClientTrust.decode(StandardCharsets.US_ASCII.encode("false\t0\t0\n"))).isEqualTo(ClientTrust.NONE);
+        assertThat(ClientTrust.decode(StandardCharsets.US_ASCII.encode("false\t0\t0\n")))
+                .isEqualTo(ClientTrust.NONE);
     }
 
     @Test

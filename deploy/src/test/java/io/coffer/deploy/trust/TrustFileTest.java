@@ -1,23 +1,26 @@
 package io.coffer.deploy.trust;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.ConstrainedAuthority;
+import io.coffer.gateway.core.tls.TlsIdentity;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.time.Instant;
-import java.security.SecureRandom;
-import io.coffer.common.io.RealFileSystem;
-import io.coffer.gateway.core.tls.TlsIdentity;
-import io.coffer.common.id.ClusterId;
-import io.coffer.common.rpc.ConstrainedAuthority;
-import io.coffer.common.rpc.CertificateAuthority;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 final class TrustFileTest {
     private final SecureRandom random = new SecureRandom();
-    private final CertificateAuthority authority = CertificateAuthority.make(new ClusterId(new UUID(1, 1)), Instant.now(), random);
+    private final CertificateAuthority authority =
+            CertificateAuthority.make(new ClusterId(new UUID(1, 1)), Instant.now(), random);
     private long nanos;
 
     @TempDir
@@ -31,7 +34,8 @@ final class TrustFileTest {
         String roots = ConstrainedAuthority.pem(new ConstrainedAuthority(authority.certificate(), List.of())
                 .permitting(List.of(List.of("store-1")), random)
                 .roots());
-        Path file = Files.writeString(Files.createDirectory(etc.resolve("trust")).resolve("ca.pem"), former + own);
+        Path file =
+                Files.writeString(Files.createDirectory(etc.resolve("trust")).resolve("ca.pem"), former + own);
         TrustFile kept = TrustFile.beside(etc.resolve("node.yaml").toString(), () -> nanos);
 
         kept.keep("");

@@ -1,59 +1,61 @@
 package io.coffer.it.identity;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.AfterEach;
-import org.bouncycastle.util.IPAddress;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.RDN;
-import javax.net.ssl.TrustManagerFactory;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.ConstrainedAuthority;
+import io.coffer.common.suite.Suite;
+import io.coffer.gateway.core.tls.TlsIdentity;
+import java.math.BigInteger;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLContext;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.UUID;
-import java.util.Set;
-import java.util.List;
-import java.util.Base64;
-import java.util.ArrayList;
-import java.time.Instant;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import java.security.SecureRandom;
-import java.security.PrivateKey;
-import java.security.KeyStore;
-import java.security.KeyPair;
-import java.security.KeyFactory;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import java.net.Socket;
-import java.net.InetSocketAddress;
-import java.math.BigInteger;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
-import io.coffer.gateway.core.tls.TlsIdentity;
-import io.coffer.common.id.ClusterId;
-import io.coffer.common.rpc.ConstrainedAuthority;
-import io.coffer.common.rpc.CertificateAuthority;
-import io.coffer.common.suite.Suite;
+import javax.net.ssl.TrustManagerFactory;
+import org.bouncycastle.asn1.x500.RDN;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /**
  * Real clients judge the cluster's chains, and certificates that a thief of the authority's key has signed. Each certificate has its own server on a loopback
  * address, which notes whether a request arrives.
@@ -126,13 +128,17 @@ final class TrustStoresIT {
     @ParameterizedTest
     @EnumSource
     void theRootsVerifyTheClusterAndNothingElse(Client client) throws Exception {
-        assumeTrue(run("sh", "-c", "for p in " + client.programs + "; do command -v $p || exit 1; done") == 0, "it is not installed");
+        assumeTrue(
+                run("sh", "-c", "for p in " + client.programs + "; do command -v $p || exit 1; done") == 0,
+                "it is not installed");
         List<List<String>> first = List.of(List.of("a.store.example"), List.of(LOOPBACK));
         List<List<String>> later = List.of(List.of("s3.other.example", "*.s3.other.example"), List.of("cloud"));
-        ConstrainedAuthority older = new ConstrainedAuthority(authority.certificate(), List.of()).permitting(first, random);
+        ConstrainedAuthority older =
+                new ConstrainedAuthority(authority.certificate(), List.of()).permitting(first, random);
         ConstrainedAuthority newest = older.permitting(later, random).permitting(List.of(List.of("store-1")), random);
         CertificateAuthority next = newAuthority();
-        ConstrainedAuthority successor = new ConstrainedAuthority(next.certificate(), List.of()).permitting(first, random);
+        ConstrainedAuthority successor =
+                new ConstrainedAuthority(next.certificate(), List.of()).permitting(first, random);
 
         serve("first host", "a.store.example", issued(authority, newest, "a.store.example"));
         serve("same domain", "b.store.example", issued(authority, newest, "b.store.example"));
@@ -161,7 +167,9 @@ final class TrustStoresIT {
 
         assertThat(accepted(client, newest.roots())).containsExactlyInAnyOrderElementsOf(ofCluster);
         assertThat(accepted(client, older.roots())).containsExactlyInAnyOrderElementsOf(ofOlder);
-        assertThat(accepted(client, List.of(newest.roots().getFirst(), successor.roots().getFirst())))
+        assertThat(accepted(
+                        client,
+                        List.of(newest.roots().getFirst(), successor.roots().getFirst())))
                 .containsExactlyInAnyOrderElementsOf(ofBoth);
         // The file of release 0.5.0 still verifies the cluster, and shows that the forgeries work without constraints.
         assertThat(accepted(client, List.of(authority.certificate())))
@@ -173,8 +181,11 @@ final class TrustStoresIT {
         return sites.stream().map(Site::label).collect(Collectors.toSet());
     }
 
-    private static String issued(CertificateAuthority by, ConstrainedAuthority roots, String... hosts) throws Exception {
-        return new String(roots.withChain(by.issueShared(List.of(hosts), Instant.now())).orElseThrow(), StandardCharsets.US_ASCII);
+    private static String issued(CertificateAuthority by, ConstrainedAuthority roots, String... hosts)
+            throws Exception {
+        return new String(
+                roots.withChain(by.issueShared(List.of(hosts), Instant.now())).orElseThrow(),
+                StandardCharsets.US_ASCII);
     }
 
     /** The certificates after the server's own. */
@@ -199,13 +210,15 @@ final class TrustStoresIT {
                     Extension.subjectAlternativeName,
                     subject.isEmpty(),
                     new GeneralNames(Stream.of(hosts)
-                            .map(host -> new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                            .map(host -> new GeneralName(
+                                    IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
                             .toArray(GeneralName[]::new)));
         }
         builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
         X509Certificate signed = new JcaX509CertificateConverter()
                 .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(key)));
-        return "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(own.getPrivate().getEncoded())
+        return "-----BEGIN PRIVATE KEY-----\n"
+                + Base64.getMimeEncoder().encodeToString(own.getPrivate().getEncoded())
                 + "\n-----END PRIVATE KEY-----\n" + ConstrainedAuthority.pem(List.of(signed)) + chain;
     }
 
@@ -228,7 +241,8 @@ final class TrustStoresIT {
     /** The labels of the sites to which a client with these roots sends its request. */
     private Set<String> accepted(Client client, List<X509Certificate> roots) throws Exception {
         reached.clear();
-        String file = Files.writeString(directory.resolve("roots.pem"), ConstrainedAuthority.pem(roots)).toString();
+        String file = Files.writeString(directory.resolve("roots.pem"), ConstrainedAuthority.pem(roots))
+                .toString();
         switch (client) {
             case OPENSSL -> visitWithOpenSsl(file);
             case GO -> visitWithGo(file);
@@ -241,7 +255,18 @@ final class TrustStoresIT {
     private void visitWithOpenSsl(String roots) throws Exception {
         for (Site site : sites) {
             String check = IPAddress.isValid(site.host) ? "-verify_ip" : "-verify_hostname";
-            run("openssl", "s_client", "-quiet", "-connect", site.socket(), "-CAfile", roots, "-no-CApath", "-verify_return_error", check, site.host);
+            run(
+                    "openssl",
+                    "s_client",
+                    "-quiet",
+                    "-connect",
+                    site.socket(),
+                    "-CAfile",
+                    roots,
+                    "-no-CApath",
+                    "-verify_return_error",
+                    check,
+                    site.host);
         }
     }
 
@@ -249,7 +274,8 @@ final class TrustStoresIT {
         Path program = directory.resolve("client");
         if (Files.notExists(program)) {
             Path source = Files.writeString(directory.resolve("client.go"), GO_CLIENT);
-            assertThat(run("go", "build", "-o", program.toString(), source.toString())).isZero();
+            assertThat(run("go", "build", "-o", program.toString(), source.toString()))
+                    .isZero();
         }
         List<String> command = new ArrayList<>(List.of(program.toString(), roots));
         sites.forEach(site -> command.addAll(List.of(site.socket(), site.host)));
@@ -268,7 +294,8 @@ final class TrustStoresIT {
         context.init(null, trust.getTrustManagers(), null);
         for (Site site : sites) {
             try (Socket plain = new Socket(site.server.getAddress().getAddress(), site.port());
-                    SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, site.host, site.port(), true)) {
+                    SSLSocket socket =
+                            (SSLSocket) context.getSocketFactory().createSocket(plain, site.host, site.port(), true)) {
                 SSLParameters parameters = socket.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 socket.setSSLParameters(parameters);
@@ -287,27 +314,54 @@ final class TrustStoresIT {
         assertThat(run("certutil", "-d", database, "-N", "--empty-password")).isZero();
         for (X509Certificate root : roots) {
             Path file = Files.writeString(home.resolve("root.pem"), ConstrainedAuthority.pem(List.of(root)));
-            assertThat(run("certutil", "-d", database, "-A", "-t", "C,,", "-n", root.getSerialNumber().toString(), "-i", file.toString())).isZero();
+            assertThat(run(
+                            "certutil",
+                            "-d",
+                            database,
+                            "-A",
+                            "-t",
+                            "C,,",
+                            "-n",
+                            root.getSerialNumber().toString(),
+                            "-i",
+                            file.toString()))
+                    .isZero();
         }
         Path page = Files.writeString(
                 home.resolve("page.html"),
-                sites.stream().map(site -> "<img src='https://" + site.host + ":" + site.port() + "/'>").collect(Collectors.joining()));
+                sites.stream()
+                        .map(site -> "<img src='https://" + site.host + ":" + site.port() + "/'>")
+                        .collect(Collectors.joining()));
         String rules = sites.stream()
                 .map(site -> "MAP " + site.host + ":" + site.port() + " " + site.socket() + ",")
                 .collect(Collectors.joining("", "--host-resolver-rules=", "MAP * ~NOTFOUND"));
-        assertThat(run("env", "HOME=" + home, "chromium", "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-proxy-server",
-                        "--disable-background-networking", rules, "--dump-dom", page.toUri().toString()))
+        assertThat(run(
+                        "env",
+                        "HOME=" + home,
+                        "chromium",
+                        "--headless",
+                        "--no-sandbox",
+                        "--disable-gpu",
+                        "--disable-quic",
+                        "--no-proxy-server",
+                        "--disable-background-networking",
+                        rules,
+                        "--dump-dom",
+                        page.toUri().toString()))
                 .isZero();
     }
 
     private int run(String... command) throws Exception {
         Process process = new ProcessBuilder(command)
-                .redirectInput(Files.writeString(directory.resolve("request"), REQUEST).toFile())
+                .redirectInput(
+                        Files.writeString(directory.resolve("request"), REQUEST).toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            assertThat(process.waitFor(5, TimeUnit.MINUTES)).as("the end of %s", command[0]).isTrue();
+            assertThat(process.waitFor(5, TimeUnit.MINUTES))
+                    .as("the end of %s", command[0])
+                    .isTrue();
             return process.exitValue();
         } finally {
             process.destroyForcibly();

@@ -354,8 +354,9 @@ final class CallerRightsTest {
         assertThat(tell(role -> new ClusterCommand.SetDocument("authority", 1, ByteBuffer.allocate(1))))
                 .isEqualTo(METASERVER);
         assertThat(ask(new ClusterQuery.GetDocument("former-authority"))).isEqualTo(METASERVER);
-assertThat(tell(role -> new ClusterCommand.SetDocument("former-authority", 1, ByteBuffer.allocate(1)))).isEqualTo(METASERVER);
-assertThat(ask(new ClusterQuery.GetDocument("settings"))).isEqualTo(NO_DATASERVER);
+        assertThat(tell(role -> new ClusterCommand.SetDocument("former-authority", 1, ByteBuffer.allocate(1))))
+                .isEqualTo(METASERVER);
+        assertThat(ask(new ClusterQuery.GetDocument("settings"))).isEqualTo(NO_DATASERVER);
         assertThat(ask(new ClusterQuery.GetDocument("drive-history/" + OTHER))).isEqualTo(NO_DATASERVER);
         String own = "drive-history/" + self(Node.Role.DATASERVER);
         assertThat(ask(new ClusterQuery.GetDocument(own))).contains(Node.Role.DATASERVER);

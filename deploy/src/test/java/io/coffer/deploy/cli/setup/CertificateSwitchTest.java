@@ -1,33 +1,35 @@
 package io.coffer.deploy.cli.setup;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
-import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
-import org.apache.sshd.client.session.ClientSession;
-import org.apache.sshd.client.SshClient;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.common.suite.Suite;
+import io.coffer.deploy.cli.cluster.LoopbackPorts;
+import io.coffer.gateway.core.outbound.Trust;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLContext;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.util.Set;
-import java.util.HexFormat;
-import java.time.Duration;
-import java.security.cert.X509Certificate;
-import java.security.PublicKey;
-import java.security.MessageDigest;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import io.coffer.gateway.core.outbound.Trust;
-import io.coffer.deploy.cli.cluster.LoopbackPorts;
-import io.coffer.common.suite.Suite;
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.apache.sshd.client.SshClient;
+import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
+import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The view of clients on a host that was set up, through a renewal, a restart and the switch. */
 @Tag(Suite.CLUSTER)
 final class CertificateSwitchTest {
@@ -41,8 +43,11 @@ final class CertificateSwitchTest {
         try (FakeHost host = new FakeHost(directory, "store-1")) {
             host.mounted("A", "disks/1");
             succeed(host.setup("--yes", "--hosts", "1"));
-            int sftp = LoopbackPorts.free(Set.copyOf(host.ports.values()));
-            Files.writeString(host.root.resolve("etc/coffer/node.yaml"), "sftp:\n  address: 127.0.0.1:" + sftp + "\n", StandardOpenOption.APPEND);
+            int sftp = LoopbackPorts.free(new HashSet<>(host.ports.values()));
+            Files.writeString(
+                    host.root.resolve("etc/coffer/node.yaml"),
+                    "sftp:\n  address: 127.0.0.1:" + sftp + "\n",
+                    StandardOpenOption.APPEND);
             restart(host);
             Path file = host.root.resolve("etc/coffer/ca.pem");
             String former = Files.readString(file);
@@ -62,8 +67,11 @@ final class CertificateSwitchTest {
 
             String told = succeed(host.admin("certificate", "switch"));
             String next = both.substring(former.length());
-            await().atMost(PATIENCE).ignoreException(SSLHandshakeException.class).until(() -> !presented(host, next).equals(before));
-            byte[] thumbprint = MessageDigest.getInstance("SHA-1").digest(presented(host, next).getEncoded());
+            await().atMost(PATIENCE)
+                    .ignoreException(SSLHandshakeException.class)
+                    .until(() -> !presented(host, next).equals(before));
+            byte[] thumbprint = MessageDigest.getInstance("SHA-1")
+                    .digest(presented(host, next).getEncoded());
             assertThat(told).contains("SFTP", HexFormat.of().formatHex(thumbprint));
             assertThatThrownBy(() -> presented(host, former)).isInstanceOf(SSLHandshakeException.class);
             assertThat(hostKey(sftp)).isNotEqualTo(hostKey);
@@ -86,9 +94,12 @@ final class CertificateSwitchTest {
 
     private static X509Certificate presented(FakeHost host, String roots) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, Trust.ofPem(roots.getBytes(StandardCharsets.US_ASCII)).factory()
-                .getTrustManagers(), null);
-        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", host.ports.get("s3"))) {
+        context.init(
+                null,
+                Trust.ofPem(roots.getBytes(StandardCharsets.US_ASCII)).factory().getTrustManagers(),
+                null);
+        try (SSLSocket socket =
+                (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", host.ports.get("s3"))) {
             socket.startHandshake();
             return (X509Certificate) socket.getSession().getPeerCertificates()[0];
         }
@@ -101,7 +112,8 @@ final class CertificateSwitchTest {
             client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
             client.setServerKeyVerifier((_, _, key) -> seen.complete(key));
             client.start();
-            try (ClientSession _ = client.connect("nobody", "127.0.0.1", port).verify(PATIENCE).getSession()) {
+            try (ClientSession _ =
+                    client.connect("nobody", "127.0.0.1", port).verify(PATIENCE).getSession()) {
                 return seen.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             }
         }

@@ -2,11 +2,13 @@ package io.coffer.deploy.cli.admin.config;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -43,7 +45,8 @@ public final class CertificateCommand extends Noun {
             name = "switch",
             description =
                     "After a renewal, replace the certificates and SFTP host keys that clients see. First give clients the output of 'certificate authority'.")
-    int switchOver() throws AdminFailure, InterruptedException {
+    int switchOver(@Mixin Confirmation confirmation) throws AdminFailure, InterruptedException {
+        confirmation.ask(admin, "Clients that lack the new root or pin a former key will stop working. Switch now?");
         try (AdminClient client = admin.client()) {
             JsonNode changes = client.post(Map.of(), "certificates", "switch");
             JsonNode state = client.get("certificates", "pins");
