@@ -49,6 +49,7 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   ORPHANS_HELD: JOBS,
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   RECOVERY_KEY_UNCONFIRMED: BACKUPS,
+  RENEWAL_STUCK: { label: t.open.security, path: "/security" },
   REPLICATION_LEAVES_SITES: REPLICATION,
   ROOT_KEY_UNUSABLE: JOBS,
   SHARED_ADDRESS_CONFLICT: { ...HARDWARE, path: "/hardware/nodes" },
@@ -77,6 +78,7 @@ const WITHOUT_SUBJECT: Cause["kind"][] = [
   "RECOVERY_KEY_UNCONFIRMED",
   "DISK_BACKUP_STALLED",
   "DISK_BACKUP_UNVERIFIED",
+  "RENEWAL_STUCK",
 ];
 
 export function pageOf({ id, kind, subject, remedy, diskId, nodeId }: Cause) {

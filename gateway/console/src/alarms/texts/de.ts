@@ -133,6 +133,7 @@ export const de: typeof en = {
     JOB_LATE: "Job im Verzug",
     JOB_FAILING: "Job schlägt fehl",
     ENCRYPTION_STALLED: "Verschlüsselung alter Objekte stockt",
+    RENEWAL_STUCK: "Erneuerung der Geheimnisse stockt",
     UPGRADE_UNFINISHED: "Upgrade nicht abgeschlossen",
   },
   open: {

@@ -125,6 +125,7 @@ export const en = {
     JOB_LATE: "Job late",
     JOB_FAILING: "Job failing",
     ENCRYPTION_STALLED: "Encryption of old objects stalled",
+    RENEWAL_STUCK: "Renewal of the secrets stuck",
     UPGRADE_UNFINISHED: "Upgrade unfinished",
   },
   open: {

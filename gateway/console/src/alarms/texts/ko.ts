@@ -123,6 +123,7 @@ export const ko: typeof en = {
     JOB_LATE: "작업 지연",
     JOB_FAILING: "작업 실패",
     ENCRYPTION_STALLED: "이전 객체 암호화 중단됨",
+    RENEWAL_STUCK: "비밀 정보 갱신 정체",
     UPGRADE_UNFINISHED: "업그레이드 미완료",
   },
   open: {

@@ -60,7 +60,11 @@ final class HealthText {
         if (status.has("encryption")) {
             lines.put("encryption", text(status.path("encryption"), "summary"));
         }
-        lines.put("release", text(status, "version"));
+        JsonNode renewal = status.path("renewal");
+if (renewal.isObject()) {
+lines.put("renewal", "step %s of %s: %s".formatted(text(renewal, "stepNumber"), text(renewal, "steps"), text(renewal, "stepWords")));
+}
+lines.put("release", text(status, "version"));
         if (!status.path("ready").asBoolean()) {
             lines.put("not ready", text(status, "notReady"));
         }

@@ -241,7 +241,17 @@ final class SecretsCommandTest extends AdminCommandFixture {
     }
 
     @Test
-    void theStatusHasTheStepAndTheFingerprints() {
+void theStatusOfTheStoreHasALineWhileARenewalRuns() {
+answers.put("GET /v1/status", "{\"renewal\":{\"stepNumber\":2,\"steps\":9,\"stepWords\":\"go on\"}}");
+laterAnswers.put("GET /v1/status", "{\"renewal\":null}");
+
+assertThat(run("status")).isZero();
+assertThat(run("status")).isZero();
+
+assertThat(out.toString()).containsOnlyOnce("renewal").containsPattern("renewal +step 2 of 9: go on");
+}
+
+@Test void theStatusHasTheStepAndTheFingerprints() {
         at(ID, RenewalStep.TRUST, List.of("b"), false);
 
         assertThat(run("secrets", "status")).isZero();

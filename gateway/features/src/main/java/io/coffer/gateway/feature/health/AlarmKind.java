@@ -168,6 +168,9 @@ public enum AlarmKind {
     JOB_LATE(Severity.WARNING),
     /** The [encryption of old objects](docs/reference/encryption-status.md#the-status) is paused, or cannot encrypt some of them. */
     ENCRYPTION_STALLED(Severity.WARNING),
+
+    /** A [renewal of the secrets](docs/operate/renew-secrets.md#if-it-does-not-finish) has a problem, or one of its steps has taken more than five minutes. */
+    RENEWAL_STUCK(Severity.WARNING),
     /** The [upgrade](docs/operate/upgrade.md#finish-the-upgrade) is not finished. */
     UPGRADE_UNFINISHED(Severity.WARNING),
     /**

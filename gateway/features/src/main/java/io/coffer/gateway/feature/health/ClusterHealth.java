@@ -1,5 +1,8 @@
 package io.coffer.gateway.feature.health;
 
+import io.coffer.common.renewal.Renewal;
+import io.coffer.gateway.feature.renewal.StoredRenewal;
+import io.coffer.gateway.feature.renewal.RenewalProgress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.disk.DiskBackups;
@@ -68,6 +71,7 @@ public final class ClusterHealth implements Measured {
     private final JobStore<RequestException> jobs;
     private final NamedValue<HeldOrphans, RequestException> orphans;
     private final Onsets onsets;
+private final StoredRenewal renewals;
 
     /** Null before the first survey, and after one that has failed. */
     private volatile @Nullable Surveyed latest;
@@ -75,7 +79,7 @@ public final class ClusterHealth implements Measured {
     private volatile @Nullable GroupAnswers groupAnswers;
 
     /** @param capacity null while the system group does not answer */
-    private record Surveyed(Verdict verdict, @Nullable Capacity capacity, List<ClassUse> classes) {}
+    private record Surveyed(Verdict verdict, @Nullable Capacity capacity, List<ClassUse> classes, Optional<Renewal> renewal) {}
 
     private record GroupAnswers(
             Set<GroupId> silent,
@@ -133,13 +137,14 @@ public final class ClusterHealth implements Measured {
         this.orphans = new NamedValue<>(
                 metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
         this.onsets = new Onsets(metadata, parts.clock().millis());
-        metrics.onScrape(now -> {
+        this.renewals = new StoredRenewal(metadata, parts.clock());
+metrics.onScrape(now -> {
             Surveyed last = latest;
             HealthMetrics.fill(now, last == null ? null : last.verdict(), last == null ? null : last.capacity());
             GroupAnswers answers = last == null || last.capacity() == null ? null : groupAnswers;
             EncryptionStatus.measure(now, answers == null ? null : answers.encryption());
-            if (last != null && last.capacity() != null) {
-                HealthMetrics.fillClasses(now, last.capacity(), last.classes());
+            HealthMetrics.fillRenewal(now, last != null && last.capacity() != null, last == null ? Optional.empty() : last.renewal());
+if (last != null && last.capacity() != null) { HealthMetrics.fillClasses(now, last.capacity(), last.classes());
             }
         });
     }
@@ -184,7 +189,7 @@ public final class ClusterHealth implements Measured {
                 : parts.clock().millis();
         Verdict verdict =
                 Verdict.of(RedundancyAlarms.unreachable("the system group", metadata.silentMetaservers()), since);
-        latest = new Surveyed(verdict, null, List.of());
+        latest = new Surveyed(verdict, null, List.of(), Optional.empty());
         return new Checked(verdict, Optional.empty());
     }
 
@@ -267,6 +272,7 @@ public final class ClusterHealth implements Measured {
                 groups.overdueLock(),
                 groups.eventsSetAside(),
                 groups.encryption(),
+renewals.last().map(renewal -> new RenewalProgress(renewal, map)),
                 dataservers.withChecks(jobs.reports(map), map, now),
                 parts.certificates().all(map),
                 parts.certificates().awaitsSwitch(),
@@ -294,7 +300,7 @@ public final class ClusterHealth implements Measured {
         Map<String, Long> known = alarms.isEmpty() ? Map.of() : onsets.read();
         Verdict verdict = Verdict.of(findings, alarms, id -> known.getOrDefault(id, now));
         onsets.note(verdict.all());
-        latest = new Surveyed(verdict, findings.capacity(), findings.classes());
+        latest = new Surveyed(verdict, findings.capacity(), findings.classes(), findings.renewal().map(RenewalProgress::renewal));
         return new Checked(verdict, Optional.of(findings));
     }
 

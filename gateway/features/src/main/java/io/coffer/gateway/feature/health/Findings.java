@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.health;
 
+import io.coffer.gateway.feature.renewal.RenewalProgress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
@@ -68,6 +69,7 @@ public record Findings(
         @Nullable WaitingLock overdueLock,
         long eventsSetAside,
         EncryptionStatus encryption,
+Optional<RenewalProgress> renewal,
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
         boolean awaitsSwitch,
@@ -98,7 +100,8 @@ public record Findings(
                         TargetAlarms.of(unfitTargets),
                         SafeguardAlarms.of(requests, weakenings),
                         DiskBackupAlarms.of(diskBackup, millis),
-                        UpkeepAlarms.of(this))
+                        RenewalAlarms.of(renewal, millis),
+UpkeepAlarms.of(this))
                 .flatMap(List::stream)
                 .sorted(Alarm.MOST_URGENT_FIRST)
                 .toList();

@@ -1,5 +1,7 @@
 package io.coffer.gateway.api.admin;
 
+import io.coffer.gateway.api.admin.language.Translations;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
@@ -192,8 +194,47 @@ final class RenewalRoutesTest extends ActsFixture {
                         "'problem':'a disk is full'");
     }
 
-    @Test
-    void theOperatorMustNameKnownHostsThatRun() {
+    private List<String> alarms() {
+return call("GET status").path("alarms").valueStream().filter(alarm -> alarm.path("kind").asString().equals("RENEWAL_STUCK")).map(alarm -> alarm.path("problem").asString()).toList();
+}
+
+@Test
+void aLongStepOrAProblemRaisesAnAlarm() throws RequestException {
+call(ALL);
+now += Duration.ofHours(1).toMillis();
+assertThat(alarms()).isEmpty();
+
+start(ALL);
+store(stored().with(List.of(new Renewal.Member(id('d', 1), "10.0.0.1", "", true)), ""));
+now += Duration.ofMinutes(5).toMillis();
+assertThat(alarms()).isEmpty();
+now++;
+assertThat(alarms()).singleElement().asString().contains("at step 1 of", "waits for these hosts: h1.");
+Translations.check(call("GET status"));
+
+store(stored().advanced(now));
+assertThat(alarms()).isEmpty();
+store(stored().with(stored().members(), "ENOSPC"));
+stop("m2");
+assertThat(alarms()).singleElement().asString().contains("ENOSPC. The node m2 leads it, and is down.");
+Translations.check(call("GET status"));
+}
+
+@Test
+void theStatusAndTheMetricsFollowARenewal() throws RequestException {
+start(ALL);
+assertThat(call("GET status").at("/renewal/step").asString()).isEqualTo("TRUST");
+assertThat(health.metrics().value("coffer.renewal.running")).isEqualTo(1);
+assertThat(health.metrics().value("coffer.renewal.last.timestamp.seconds")).isZero();
+
+while (stored().isRunning()) { store(stored().advanced(now)); }
+
+assertThat(call("GET status").path("renewal").isNull()).isTrue();
+assertThat(health.metrics().value("coffer.renewal.running")).isZero();
+assertThat(health.metrics().value("coffer.renewal.last.timestamp.seconds")).isEqualTo(now / 1000);
+}
+
+@Test void theOperatorMustNameKnownHostsThatRun() {
         stop("d3");
 
         assertThat(refusal(400, "NoTrustedHosts")).contains("h3 (10.0.0.3, down)", "secrets renew --trust h1,h2'");

@@ -1,5 +1,7 @@
 package io.coffer.gateway.api.admin.cluster;
 
+import org.jspecify.annotations.Nullable;
+import io.coffer.gateway.api.admin.renewal.RenewalJson;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
@@ -127,5 +129,6 @@ final class ClusterJson {
             int hosts,
             @Meaning("The hosts on which no node is up.") int hostsDown,
             DiskBackupReport diskBackup,
+@Meaning("The renewal of secrets that is running; null if none is.") RenewalJson.@Nullable ListedRenewal renewal,
             EncryptionReport encryption) {}
 }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.cluster;
 
+import io.coffer.gateway.api.admin.renewal.RenewalJson;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
@@ -117,6 +118,7 @@ final class ClusterOperations {
                 hosts.size(),
                 count(hosts, host -> host.nodes().stream().noneMatch(node -> node.state() == Node.State.UP)),
                 DiskBackupReport.of(found),
+found.renewal().filter(last -> last.renewal().isRunning()).map(RenewalJson.ListedRenewal::of).orElse(null),
                 EncryptionReport.of(found.encryption()));
     }
 
