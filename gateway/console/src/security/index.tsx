@@ -8,6 +8,7 @@ import { BackupTargets } from "./BackupTargets";
 import { Hardening } from "./Hardening";
 import { Safeguards } from "./Safeguards";
 import { SecondFactor } from "./SecondFactor";
+import { Secrets } from "./Secrets";
 
 export default function Security() {
   const { may } = useSession();
@@ -21,6 +22,7 @@ export default function Security() {
       </SimpleGrid>
       {may("ListBackupTargets") && <BackupTargets />}
       {may("GetHardening") && <Hardening />}
+      {may("GetSecrets") && <Secrets />}
     </Page>
   );
 }

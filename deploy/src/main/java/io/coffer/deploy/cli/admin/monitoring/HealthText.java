@@ -61,10 +61,14 @@ final class HealthText {
             lines.put("encryption", text(status.path("encryption"), "summary"));
         }
         JsonNode renewal = status.path("renewal");
-if (renewal.isObject()) {
-lines.put("renewal", "step %s of %s: %s".formatted(text(renewal, "stepNumber"), text(renewal, "steps"), text(renewal, "stepWords")));
-}
-lines.put("release", text(status, "version"));
+        if (renewal.isObject()) {
+            lines.put(
+                    "renewal",
+                    "step %s of %s: %s"
+                            .formatted(
+                                    text(renewal, "stepNumber"), text(renewal, "steps"), text(renewal, "stepWords")));
+        }
+        lines.put("release", text(status, "version"));
         if (!status.path("ready").asBoolean()) {
             lines.put("not ready", text(status, "notReady"));
         }

@@ -1,43 +1,118 @@
 package io.coffer.deploy.cli.admin.secrets;
 
 import io.coffer.common.renewal.Renewal;
+import io.coffer.deploy.cli.admin.attack.KeyReplacement;
+import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.ExposedKind;
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.Exposure;
+import io.coffer.gateway.feature.exposure.SecretKind;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The end of {@code coffer admin secrets renew}: the result, and the work that is left to the operator. */
-record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal) {
+/**
+ * The end of {@code coffer admin secrets renew}: the result, and the work that is left to the operator. It signs with the new root key.
+ *
+ * @param yes whether the operator wants no questions
+ */
+record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, boolean yes) {
 
-    void report() {
+    @FunctionalInterface
+    private interface Work {
+        /** Returns the exit code. */
+        int run() throws AdminFailure;
+    }
+
+    /** Returns the exit code. */
+    int run(boolean replaceKeys) throws AdminFailure {
+        admin.signWith(admin.target(AdminClient.REGION).withKey(keys.accessKey(), keys.secretKey()));
+        List<ExposedKind> exposed = exposed(admin);
+        report(exposed);
+        boolean hasOldKeys = exposed.stream().anyMatch(one -> one.kind() == SecretKind.ACCESS_KEYS);
+        int code = 0;
+        if (replaceKeys || (hasOldKeys && offer("Replace the old access keys now? A plan comes first."))) {
+            code |= attempt("replace-keys", this::replaceKeys);
+        }
+        return code;
+    }
+
+    /** The secrets that no renewal has replaced. A failure is only a warning, because it must not hide the state of the renewal. */
+    static List<ExposedKind> exposed(Invocation admin) {
+        try (AdminClient client = admin.client()) {
+            return client.read(Exposure.class, client.get("secrets", "exposed")).items();
+        } catch (AdminFailure e) {
+            admin.warn("the secrets that an intruder may still know cannot be listed: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private void report(List<ExposedKind> exposed) {
         List<String> steps = steps();
         if (admin.printsJson()) {
-            ObjectNode result = JsonMapper.shared()
-                    .createObjectNode()
-                    .put("file", keys.file().getPath());
-            result.set("renewal", JsonMapper.shared().valueToTree(renewal));
+            JsonMapper json = JsonMapper.shared();
+            ObjectNode result = json.createObjectNode().put("file", keys.file().getPath());
+            result.set("renewal", json.valueToTree(renewal));
             steps.forEach(result.putArray("remaining")::add);
+            result.set("exposed", json.valueToTree(exposed));
             admin.print(result);
             return;
         }
-        admin.print("The secrets are renewed. These steps remain:");
+        admin.print("\nThe secrets are renewed. These steps remain:");
         for (int i = 0; i < steps.size(); i++) {
             admin.print("  " + (i + 1) + ". " + steps.get(i));
         }
+        admin.write(RenewalText.exposed(exposed));
     }
 
     private List<String> steps() {
         List<String> steps = new ArrayList<>();
-        steps.add("Store %s away from the store, and delete it here. It has the new root key%s."
+        steps.add("Keep %s in a safe place, and delete it here. It has the new root key%s."
                 .formatted(keys.file(), keys.hasRecoveryKey() ? " and recovery key" : ""));
-        if (renewal.scope() == Renewal.Scope.CLUSTER) {
-            steps.add("Give clients the new authority, and then run 'coffer admin certificate switch'.");
+        if (keys.hasRecoveryKey()) {
+            steps.add("Prove that your copy is whole, with 'coffer admin recovery-key confirm --key-file FILE'.");
         }
+        steps.add(
+                "Give the root and the operators new passwords, with 'coffer admin account password' and 'user password'.");
+        steps.add(
+                renewal.scope() == Renewal.Scope.CLUSTER
+                        ? "Give clients the output of 'coffer admin certificate authority', and then run 'coffer admin certificate switch'."
+                        : "Replace the self-signed certificate and the host keys of SFTP with 'coffer admin certificate switch'.");
         if (!renewal.leftOut().isEmpty()) {
             steps.add(RenewalText.leftOut(renewal));
         }
         return steps;
+    }
+
+    private boolean offer(String question) {
+        return !yes
+                && !admin.printsJson()
+                && admin.terminal().isPresent()
+                && Confirmation.agrees(admin.terminal(), "\n" + question);
+    }
+
+    /** The message keeps an operator from renewing again because of a later failure. */
+    private int attempt(String command, Work work) {
+        String cause;
+        try {
+            if (work.run() == 0) {
+                return 0;
+            }
+            cause = "a step has failed";
+        } catch (AdminFailure e) {
+            cause = String.valueOf(e.getMessage());
+        }
+        admin.warn("the secrets are renewed, but 'coffer admin secrets " + command + "' must be run again: " + cause);
+        return 1;
+    }
+
+    private int replaceKeys() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            return new KeyReplacement(admin, client).run(false, yes);
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.coffer.gateway.api.admin.renewal.RenewalJson.PlannedHost;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewalPlan;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewedHost;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.ExposedKind;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,27 +19,26 @@ final class RenewalText {
             Replaced:   the cluster key, the certificate authority and each node's certificate,
                         the built-in encryption key, the master keys, the root key,
                         the keys of the hosts, and the recovery key
-            Ended:      all sessions, join lines and operators' keys, the metrics token,
-                        and the schedule of metadata backups to another location
             """;
 
     private static final String OF_SINGLE_NODE = """
             Replaced:   the cluster key, the built-in encryption key, the master keys and the root key
-            Ended:      all sessions and operators' keys, the metrics token,
-                        and the schedule of metadata backups to another location
             """;
 
-    private static final String KEPT = """
-            Unchanged:  users' access keys and passwords, the secrets of remotes, and the data keys
-                        of existing objects. The command lists them at its end.
+    private static final String OF_BOTH = """
+            Ended:      all sessions and join lines, the passwords and unlimited keys of the root
+                        account and of operators, the key of a pair, the metrics token,
+                        and the schedule of metadata backups to another location
+            Unchanged:  other access keys and passwords, the secrets of remotes, your own encryption
+                        key, and the data keys of existing objects. The command lists them at its end.
 
-            The store serves meanwhile.""";
+            The store serves meanwhile, but a client that uses one of the ended keys stops.""";
 
     private RenewalText() {}
 
     static String plan(RenewalPlan plan) {
         if (plan.singleNode()) {
-            return OF_SINGLE_NODE + KEPT;
+            return OF_SINGLE_NODE + OF_BOTH;
         }
         String text = "Each machine that calls from one of these addresses gets the new secrets. Check them:\n"
                 + hosts(plan.trusted());
@@ -46,7 +46,7 @@ final class RenewalText {
             text += "\nThese hosts are left out, and count as down until they get a new join line or are removed:\n"
                     + hosts(plan.leftOut());
         }
-        return text + "\n" + OF_CLUSTER + KEPT;
+        return text + "\n" + OF_CLUSTER + OF_BOTH;
     }
 
     private static String hosts(List<PlannedHost> hosts) {
@@ -79,7 +79,9 @@ final class RenewalText {
                 .map(host -> host.name() + "=" + host.address())
                 .collect(Collectors.joining(","));
         return plain("the renewal waits for " + String.join(", ", renewal.awaited())
-                + ". Each must run, and call from the address in 'coffer admin secrets status'"
+                + (renewal.scope() == Renewal.Scope.AUTHORITY
+                        ? ". Each must run"
+                        : ". Each must run, and call from the address in 'coffer admin secrets status'")
                 + (others.isEmpty() || renewal.scope() == Renewal.Scope.AUTHORITY
                         ? ""
                         : ". To go on without them, run 'coffer admin secrets renew --trust " + others + "'"));
@@ -114,6 +116,21 @@ final class RenewalText {
             text.append(leftOut(renewal)).append('\n');
         }
         return renewal.trusted().isEmpty() ? text.toString() : text + "\n" + fingerprints(renewal.trusted());
+    }
+
+    static String exposed(List<ExposedKind> kinds) {
+        StringBuilder text = new StringBuilder(kinds.isEmpty() ? "" : "\nAn intruder may still know these secrets:\n");
+        for (ExposedKind kind : kinds) {
+            String names = String.join(", ", kind.names())
+                    + (kind.count() > kind.names().size() ? ", ..." : "");
+            text.append("  %s (%d%s)\n    %s\n"
+                    .formatted(
+                            kind.description(),
+                            kind.count(),
+                            kind.names().isEmpty() ? "" : ": " + plain(names),
+                            kind.remedy()));
+        }
+        return text.toString();
     }
 
     static String leftOut(ListedRenewal renewal) {

@@ -6,13 +6,14 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.ExposedKind;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin secrets}. */
 @Command(
@@ -35,7 +36,12 @@ public final class SecretsCommand extends Noun {
                     @Nullable
                     List<String> trust,
             @Option(names = "--yes", description = "Do not ask for confirmation. A script must give it.") boolean yes,
-            @Option(names = "--dry-run", description = "Only show the plan.") boolean dryRun)
+            @Option(names = "--dry-run", description = "Only show the plan.") boolean dryRun,
+            @Option(
+                            names = "--replace-keys",
+                            description =
+                                    "Afterwards, run 'secrets replace-keys'. With --json, its result is a further line.")
+                    boolean replaceKeys)
             throws AdminFailure {
         Optional<SavedKeys> keys = new RenewalStart(admin, trust == null ? List.of() : trust, yes, dryRun).run();
         if (keys.isEmpty()) {
@@ -48,8 +54,7 @@ public final class SecretsCommand extends Noun {
             Thread.currentThread().interrupt();
             throw new AdminFailure("the command was interrupted; run it again");
         }
-        new RemainingSteps(admin, keys.get(), finished).report();
-        return 0;
+        return new RemainingSteps(admin, keys.get(), finished, yes).run(replaceKeys);
     }
 
     @Command(
@@ -65,13 +70,21 @@ public final class SecretsCommand extends Noun {
         }
     }
 
-    @Command(name = "status", description = "Show the last renewal, with the fingerprints of the nodes' new keys.")
+    @Command(
+            name = "status",
+            description =
+                    "Show the last renewal, the fingerprints of the nodes' new keys, and the secrets that an intruder may still know.")
     int status() throws AdminFailure {
         SecretsStatus status = RenewalStart.status(admin);
+        ListedRenewal last = status.renewal();
+        List<ExposedKind> exposed = status.renewed().isEmpty() || (last != null && last.running())
+                ? List.of()
+                : RemainingSteps.exposed(admin);
         if (admin.printsJson()) {
-            admin.print(JsonMapper.shared().<JsonNode>valueToTree(status));
+            ObjectNode result = JsonMapper.shared().valueToTree(status);
+            admin.print(result.set("exposed", JsonMapper.shared().valueToTree(exposed)));
         } else {
-            admin.write(RenewalText.status(status));
+            admin.write(RenewalText.status(status) + RenewalText.exposed(exposed));
         }
         return 0;
     }

@@ -14,6 +14,9 @@ import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewalPlan;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewedHost;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewedNode;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.ExposedKind;
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.Exposure;
+import io.coffer.gateway.feature.exposure.SecretKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +52,20 @@ final class SecretsCommandTest extends AdminCommandFixture {
                         List.of(planned("a", "10.0.0.1"), planned("b", "10.0.0.2")),
                         List.of(planned("c", "10.0.0.3")))));
         answers.put(PREPARE, json(prepared));
+        answers.put(
+                "GET /v1/secrets/exposed",
+                json(new Exposure(
+                        "2030-01-01T00:00:00Z",
+                        List.of(new ExposedKind(
+                                SecretKind.ACCESS_KEYS, "Access keys", 7, List.of("K1"), "Replace them.")))));
+        for (String list : List.of(
+                "backup-targets?limit=1000",
+                "accounts?limit=1000",
+                "buckets?limit=1000",
+                "keys?users=true&limit=1000",
+                "keys?limit=1000&users=true")) {
+            answers.put("GET /v1/" + list, "{\"items\":[]}");
+        }
         effects.put(PREPARE, () -> at(RenewalStep.PREPARED));
         effects.put(CONFIRM, () -> {
             at(RenewalStep.TRUST);
@@ -131,7 +148,7 @@ final class SecretsCommandTest extends AdminCommandFixture {
         assertThat(requests).contains(PREPARE + " {\"trust\":[\"a=10.0.0.1\",\"b=10.0.0.2\"]}");
         assertThat(out.toString())
                 .containsPattern("left out.*\n.*\n +c +10.0.0.3")
-                .contains("The secrets are renewed", file().toString(), "certificate switch");
+                .contains("The secrets are renewed", file().toString(), "certificate switch", "recovery-key confirm");
         assertThat(err.toString()).contains("Step 1 of 9");
         assertThat(out.toString() + err).doesNotContain("new-secret", recoveryKey);
     }
@@ -143,6 +160,34 @@ final class SecretsCommandTest extends AdminCommandFixture {
         assertThat(JsonMapper.shared().readTree(out.toString()).path("file").asString())
                 .isEqualTo(file().toString());
         assertThat(out.toString() + err).doesNotContain("new-secret", recoveryKey);
+    }
+
+    @Test
+    void atATerminalItListsTheOldKeysAndOffersToReplaceThemWithTheNewRootKey() {
+        type("y");
+
+        assertThat(renew()).as(err.toString()).isZero();
+
+        assertThat(out.toString()).contains("Access keys (7: K1, ...)\n    Replace them.", "No enabled key is older");
+    }
+
+    @Test
+    void withYesItReplacesNoAccessKeyUnasked() {
+        type("y");
+
+        assertThat(renew("--yes")).isZero();
+
+        assertThat(requests).noneMatch(request -> request.startsWith("GET /v1/keys"));
+    }
+
+    @Test
+    void aFailureAfterTheRenewalSaysThatTheSecretsAreRenewed() {
+        answers.put("GET /v1/accounts?limit=1000", UNAVAILABLE);
+
+        assertThat(renew("--yes", "--replace-keys")).isOne();
+
+        assertThat(err.toString())
+                .contains("the secrets are renewed, but 'coffer admin secrets replace-keys' must be run again");
     }
 
     @Test
@@ -241,17 +286,18 @@ final class SecretsCommandTest extends AdminCommandFixture {
     }
 
     @Test
-void theStatusOfTheStoreHasALineWhileARenewalRuns() {
-answers.put("GET /v1/status", "{\"renewal\":{\"stepNumber\":2,\"steps\":9,\"stepWords\":\"go on\"}}");
-laterAnswers.put("GET /v1/status", "{\"renewal\":null}");
+    void theStatusOfTheStoreHasALineWhileARenewalRuns() {
+        answers.put("GET /v1/status", "{\"renewal\":{\"stepNumber\":2,\"steps\":9,\"stepWords\":\"go on\"}}");
+        laterAnswers.put("GET /v1/status", "{\"renewal\":null}");
 
-assertThat(run("status")).isZero();
-assertThat(run("status")).isZero();
+        assertThat(run("status")).isZero();
+        assertThat(run("status")).isZero();
 
-assertThat(out.toString()).containsOnlyOnce("renewal").containsPattern("renewal +step 2 of 9: go on");
-}
+        assertThat(out.toString()).containsOnlyOnce("renewal").containsPattern("renewal +step 2 of 9: go on");
+    }
 
-@Test void theStatusHasTheStepAndTheFingerprints() {
+    @Test
+    void theStatusHasTheStepAndTheFingerprints() {
         at(ID, RenewalStep.TRUST, List.of("b"), false);
 
         assertThat(run("secrets", "status")).isZero();

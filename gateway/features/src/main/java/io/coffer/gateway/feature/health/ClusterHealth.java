@@ -1,8 +1,5 @@
 package io.coffer.gateway.feature.health;
 
-import io.coffer.common.renewal.Renewal;
-import io.coffer.gateway.feature.renewal.StoredRenewal;
-import io.coffer.gateway.feature.renewal.RenewalProgress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.disk.DiskBackups;
@@ -31,6 +28,7 @@ import io.coffer.common.metadata.usage.UsageQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.renewal.Renewal;
 import io.coffer.common.repair.StandInBacklog;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.core.error.RequestException;
@@ -39,6 +37,8 @@ import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
 import io.coffer.gateway.feature.health.secrecy.Secrecy;
 import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.feature.history.MetricHistory;
+import io.coffer.gateway.feature.renewal.RenewalProgress;
+import io.coffer.gateway.feature.renewal.StoredRenewal;
 import io.coffer.gateway.store.metadata.GroupRotation;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
@@ -71,7 +71,7 @@ public final class ClusterHealth implements Measured {
     private final JobStore<RequestException> jobs;
     private final NamedValue<HeldOrphans, RequestException> orphans;
     private final Onsets onsets;
-private final StoredRenewal renewals;
+    private final StoredRenewal renewals;
 
     /** Null before the first survey, and after one that has failed. */
     private volatile @Nullable Surveyed latest;
@@ -79,7 +79,8 @@ private final StoredRenewal renewals;
     private volatile @Nullable GroupAnswers groupAnswers;
 
     /** @param capacity null while the system group does not answer */
-    private record Surveyed(Verdict verdict, @Nullable Capacity capacity, List<ClassUse> classes, Optional<Renewal> renewal) {}
+    private record Surveyed(
+            Verdict verdict, @Nullable Capacity capacity, List<ClassUse> classes, Optional<Renewal> renewal) {}
 
     private record GroupAnswers(
             Set<GroupId> silent,
@@ -138,13 +139,15 @@ private final StoredRenewal renewals;
                 metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
         this.onsets = new Onsets(metadata, parts.clock().millis());
         this.renewals = new StoredRenewal(metadata, parts.clock());
-metrics.onScrape(now -> {
+        metrics.onScrape(now -> {
             Surveyed last = latest;
             HealthMetrics.fill(now, last == null ? null : last.verdict(), last == null ? null : last.capacity());
             GroupAnswers answers = last == null || last.capacity() == null ? null : groupAnswers;
             EncryptionStatus.measure(now, answers == null ? null : answers.encryption());
-            HealthMetrics.fillRenewal(now, last != null && last.capacity() != null, last == null ? Optional.empty() : last.renewal());
-if (last != null && last.capacity() != null) { HealthMetrics.fillClasses(now, last.capacity(), last.classes());
+            HealthMetrics.fillRenewal(
+                    now, last != null && last.capacity() != null, last == null ? Optional.empty() : last.renewal());
+            if (last != null && last.capacity() != null) {
+                HealthMetrics.fillClasses(now, last.capacity(), last.classes());
             }
         });
     }
@@ -272,7 +275,7 @@ if (last != null && last.capacity() != null) { HealthMetrics.fillClasses(now, la
                 groups.overdueLock(),
                 groups.eventsSetAside(),
                 groups.encryption(),
-renewals.last().map(renewal -> new RenewalProgress(renewal, map)),
+                renewals.last().map(renewal -> new RenewalProgress(renewal, map)),
                 dataservers.withChecks(jobs.reports(map), map, now),
                 parts.certificates().all(map),
                 parts.certificates().awaitsSwitch(),
@@ -300,7 +303,11 @@ renewals.last().map(renewal -> new RenewalProgress(renewal, map)),
         Map<String, Long> known = alarms.isEmpty() ? Map.of() : onsets.read();
         Verdict verdict = Verdict.of(findings, alarms, id -> known.getOrDefault(id, now));
         onsets.note(verdict.all());
-        latest = new Surveyed(verdict, findings.capacity(), findings.classes(), findings.renewal().map(RenewalProgress::renewal));
+        latest = new Surveyed(
+                verdict,
+                findings.capacity(),
+                findings.classes(),
+                findings.renewal().map(RenewalProgress::renewal));
         return new Checked(verdict, Optional.of(findings));
     }
 

@@ -1,6 +1,5 @@
 package io.coffer.gateway.feature.health;
 
-import io.coffer.gateway.feature.renewal.RenewalProgress;
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
@@ -20,6 +19,7 @@ import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
 import io.coffer.gateway.feature.health.window.Incidents;
+import io.coffer.gateway.feature.renewal.RenewalProgress;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.residency.Exit;
@@ -69,7 +69,7 @@ public record Findings(
         @Nullable WaitingLock overdueLock,
         long eventsSetAside,
         EncryptionStatus encryption,
-Optional<RenewalProgress> renewal,
+        Optional<RenewalProgress> renewal,
         Map<Node, JobReport> jobs,
         List<KnownCertificate> certificates,
         boolean awaitsSwitch,
@@ -101,7 +101,7 @@ Optional<RenewalProgress> renewal,
                         SafeguardAlarms.of(requests, weakenings),
                         DiskBackupAlarms.of(diskBackup, millis),
                         RenewalAlarms.of(renewal, millis),
-UpkeepAlarms.of(this))
+                        UpkeepAlarms.of(this))
                 .flatMap(List::stream)
                 .sorted(Alarm.MOST_URGENT_FIRST)
                 .toList();

@@ -1,14 +1,14 @@
 package io.coffer.gateway.feature.health;
 
-import java.util.Optional;
-import io.coffer.common.renewal.Renewal;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.renewal.Renewal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -68,13 +68,19 @@ final class HealthMetrics {
     }
 
     static void fillRenewal(MetricSet metrics, boolean isKnown, Optional<Renewal> last) {
-double running = last.filter(Renewal::isRunning).isPresent() ? 1 : 0;
-double renewed = last.map(Renewal::secretsRenewedMillis).orElse(0L) / 1000.0;
-metrics.gauge("coffer.renewal.running", "1 while the secrets or the certificate authority are being renewed", () -> isKnown ? running : Double.NaN);
-metrics.gauge("coffer.renewal.last.timestamp.seconds", "The end of the last renewal of all secrets; 0 if there was none", () -> isKnown ? renewed : Double.NaN);
-}
+        double running = last.filter(Renewal::isRunning).isPresent() ? 1 : 0;
+        double renewed = last.map(Renewal::secretsRenewedMillis).orElse(0L) / 1000.0;
+        metrics.gauge(
+                "coffer.renewal.running",
+                "1 while the secrets or the certificate authority are being renewed",
+                () -> isKnown ? running : Double.NaN);
+        metrics.gauge(
+                "coffer.renewal.last.timestamp.seconds",
+                "The end of the last renewal of all secrets; 0 if there was none",
+                () -> isKnown ? renewed : Double.NaN);
+    }
 
-/** The only class of a store has its whole capacity. */
+    /** The only class of a store has its whole capacity. */
     static void fillClasses(MetricSet metrics, Capacity whole, List<ClassUse> classes) {
         classes.forEach(one -> add(metrics, one.diskClass(), one.capacity()));
         if (classes.isEmpty()) {

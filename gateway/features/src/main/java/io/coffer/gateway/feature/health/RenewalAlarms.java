@@ -1,8 +1,8 @@
 package io.coffer.gateway.feature.health;
 
-import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.common.cluster.Host;
 import io.coffer.common.renewal.Renewal;
+import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.feature.renewal.RenewalProgress;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +26,12 @@ final class RenewalAlarms {
             problem += " " + Wording.sentence("the reason is: " + Redaction.forLog(renewal.problem(), MAX_PROBLEM));
         }
         if (progress.isDriverDown()) {
-            problem += " The node %s leads it, and is down.".formatted(progress.map().label(renewal.driver()));
+            problem += " The node %s leads it, and is down."
+                    .formatted(progress.map().label(renewal.driver()));
         } else if (!progress.awaited().isEmpty()) {
             problem += " It waits for these hosts: %s."
-                    .formatted(String.join(", ", progress.awaited().stream().map(Host::name).toList()));
+                    .formatted(String.join(
+                            ", ", progress.awaited().stream().map(Host::name).toList()));
         }
         return AlarmKind.RENEWAL_STUCK.of(
                 "renewal of the secrets",

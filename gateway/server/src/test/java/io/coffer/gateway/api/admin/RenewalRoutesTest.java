@@ -1,7 +1,5 @@
 package io.coffer.gateway.api.admin;
 
-import io.coffer.gateway.api.admin.language.Translations;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
@@ -22,6 +20,7 @@ import io.coffer.common.renewal.RenewalDesk;
 import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.language.Translations;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.FakeExchange;
@@ -30,6 +29,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -195,46 +195,56 @@ final class RenewalRoutesTest extends ActsFixture {
     }
 
     private List<String> alarms() {
-return call("GET status").path("alarms").valueStream().filter(alarm -> alarm.path("kind").asString().equals("RENEWAL_STUCK")).map(alarm -> alarm.path("problem").asString()).toList();
-}
+        return call("GET status")
+                .path("alarms")
+                .valueStream()
+                .filter(alarm -> alarm.path("kind").asString().equals("RENEWAL_STUCK"))
+                .map(alarm -> alarm.path("problem").asString())
+                .toList();
+    }
 
-@Test
-void aLongStepOrAProblemRaisesAnAlarm() throws RequestException {
-call(ALL);
-now += Duration.ofHours(1).toMillis();
-assertThat(alarms()).isEmpty();
+    @Test
+    void aLongStepOrAProblemRaisesAnAlarm() throws RequestException {
+        call(ALL);
+        now += Duration.ofHours(1).toMillis();
+        assertThat(alarms()).isEmpty();
 
-start(ALL);
-store(stored().with(List.of(new Renewal.Member(id('d', 1), "10.0.0.1", "", true)), ""));
-now += Duration.ofMinutes(5).toMillis();
-assertThat(alarms()).isEmpty();
-now++;
-assertThat(alarms()).singleElement().asString().contains("at step 1 of", "waits for these hosts: h1.");
-Translations.check(call("GET status"));
+        start(ALL);
+        store(stored().with(List.of(new Renewal.Member(id('d', 1), "10.0.0.1", "", true)), ""));
+        now += Duration.ofMinutes(5).toMillis();
+        assertThat(alarms()).isEmpty();
+        now++;
+        assertThat(alarms()).singleElement().asString().contains("at step 1 of", "waits for these hosts: h1.");
+        Translations.check(call("GET status"));
 
-store(stored().advanced(now));
-assertThat(alarms()).isEmpty();
-store(stored().with(stored().members(), "ENOSPC"));
-stop("m2");
-assertThat(alarms()).singleElement().asString().contains("ENOSPC. The node m2 leads it, and is down.");
-Translations.check(call("GET status"));
-}
+        store(stored().advanced(now));
+        assertThat(alarms()).isEmpty();
+        store(stored().with(stored().members(), "ENOSPC"));
+        stop("m2");
+        assertThat(alarms()).singleElement().asString().contains("ENOSPC. The node m2 leads it, and is down.");
+        Translations.check(call("GET status"));
+    }
 
-@Test
-void theStatusAndTheMetricsFollowARenewal() throws RequestException {
-start(ALL);
-assertThat(call("GET status").at("/renewal/step").asString()).isEqualTo("TRUST");
-assertThat(health.metrics().value("coffer.renewal.running")).isEqualTo(1);
-assertThat(health.metrics().value("coffer.renewal.last.timestamp.seconds")).isZero();
+    @Test
+    void theStatusAndTheMetricsFollowARenewal() throws RequestException {
+        start(ALL);
+        assertThat(call("GET status").at("/renewal/step").asString()).isEqualTo("TRUST");
+        assertThat(health.metrics().value("coffer.renewal.running")).isEqualTo(1);
+        assertThat(health.metrics().value("coffer.renewal.last.timestamp.seconds"))
+                .isZero();
 
-while (stored().isRunning()) { store(stored().advanced(now)); }
+        while (stored().isRunning()) {
+            store(stored().advanced(now));
+        }
 
-assertThat(call("GET status").path("renewal").isNull()).isTrue();
-assertThat(health.metrics().value("coffer.renewal.running")).isZero();
-assertThat(health.metrics().value("coffer.renewal.last.timestamp.seconds")).isEqualTo(now / 1000);
-}
+        assertThat(call("GET status").path("renewal").isNull()).isTrue();
+        assertThat(health.metrics().value("coffer.renewal.running")).isZero();
+        assertThat(health.metrics().value("coffer.renewal.last.timestamp.seconds"))
+                .isEqualTo(now / 1000);
+    }
 
-@Test void theOperatorMustNameKnownHostsThatRun() {
+    @Test
+    void theOperatorMustNameKnownHostsThatRun() {
         stop("d3");
 
         assertThat(refusal(400, "NoTrustedHosts")).contains("h3 (10.0.0.3, down)", "secrets renew --trust h1,h2'");

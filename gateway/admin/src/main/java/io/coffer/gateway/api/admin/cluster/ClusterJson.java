@@ -1,7 +1,5 @@
 package io.coffer.gateway.api.admin.cluster;
 
-import org.jspecify.annotations.Nullable;
-import io.coffer.gateway.api.admin.renewal.RenewalJson;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
@@ -12,9 +10,11 @@ import io.coffer.gateway.api.admin.monitoring.DiskBackupReport;
 import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
 import io.coffer.gateway.api.admin.monitoring.ListedCause;
 import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
+import io.coffer.gateway.api.admin.renewal.RenewalJson;
 import io.coffer.gateway.api.admin.route.Meaning;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The documents of the admin interface about the cluster's state and its volumes, as {@code docs/reference/admin-api.md} describes them. */
 final class ClusterJson {
@@ -129,6 +129,9 @@ final class ClusterJson {
             int hosts,
             @Meaning("The hosts on which no node is up.") int hostsDown,
             DiskBackupReport diskBackup,
-@Meaning("The renewal of secrets that is running; null if none is.") RenewalJson.@Nullable ListedRenewal renewal,
+
+            @Meaning("The renewal of secrets that is running; null if none is.")
+            RenewalJson.@Nullable ListedRenewal renewal,
+
             EncryptionReport encryption) {}
 }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.cluster;
 
-import io.coffer.gateway.api.admin.renewal.RenewalJson;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
@@ -18,6 +17,7 @@ import io.coffer.gateway.api.admin.monitoring.DiskBackupReport;
 import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
 import io.coffer.gateway.api.admin.monitoring.ListedCause;
 import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
+import io.coffer.gateway.api.admin.renewal.RenewalJson;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
@@ -118,7 +118,10 @@ final class ClusterOperations {
                 hosts.size(),
                 count(hosts, host -> host.nodes().stream().noneMatch(node -> node.state() == Node.State.UP)),
                 DiskBackupReport.of(found),
-found.renewal().filter(last -> last.renewal().isRunning()).map(RenewalJson.ListedRenewal::of).orElse(null),
+                found.renewal()
+                        .filter(last -> last.renewal().isRunning())
+                        .map(RenewalJson.ListedRenewal::of)
+                        .orElse(null),
                 EncryptionReport.of(found.encryption()));
     }
 
