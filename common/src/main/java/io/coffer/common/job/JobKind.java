@@ -64,7 +64,11 @@ public enum JobKind {
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to custom domains and their certificates."),
     DRIVE_HISTORY(Ownership.SHARE, Pause.REFUSED, "", "Records which drives have held plaintext or keys."),
     DRIVE_RECORDS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the model, serial number and slot of each disk."),
-    ENCRYPTION(Ownership.SHARE, Pause.ALLOWED, "", "Encrypts the objects that earlier releases stored in plaintext."),
+    ENCRYPTION(
+            Ownership.SHARE,
+            Pause.ALLOWED,
+            "",
+            "Encrypts the objects that earlier releases stored in plaintext, and on request those from before a renewal."),
     ERASURE_CODING(
             Ownership.SHARE,
             Pause.ALLOWED,

@@ -21,6 +21,7 @@ public final class ValueNames {
     public static final String KEY_STORE = listed("key-store");
     public static final String KEY_USERS = listed("key-users");
     public static final String KEY_REWRAPS = listed("key-rewraps");
+    public static final String REENCRYPTION = listed("reencryption");
     public static final String KEY_CUSTODY = listed("key-custody");
     public static final String DOMAINS = listed("domains");
     public static final String DOMAIN_CERTIFICATE = listed("domain-certificate/");

@@ -34,6 +34,7 @@ import io.coffer.gateway.api.admin.remote.DestinationRoutes;
 import io.coffer.gateway.api.admin.remote.RemoteRoutes;
 import io.coffer.gateway.api.admin.remote.ReplicationRoutes;
 import io.coffer.gateway.api.admin.remote.ResidencyRoutes;
+import io.coffer.gateway.api.admin.renewal.ReencryptionRoutes;
 import io.coffer.gateway.api.admin.renewal.RenewalRoutes;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
@@ -150,6 +151,7 @@ final class AdminRoutes {
                         parts.local().id(),
                         () -> parts.authority().get().isPresent())
                 .routes());
+        routes.addAll(new ReencryptionRoutes(store.rewrites.reencryption(), features.health.secrecy()).routes());
         routes.addAll(SplitRoutes.of(admin, reach));
         List<Route> rollbacks = RollbackRoutes.of(
                 admin,

@@ -253,6 +253,7 @@ final class FeatureLayer implements Measured {
                 store.keys,
                 store.tiers.classes(),
                 store.rewrites::encryptionProgress,
+                store.rewrites.reencryption()::progress,
                 node -> DriveReport.ask(inspection.peers(), node),
                 hardware::serials,
                 clock));

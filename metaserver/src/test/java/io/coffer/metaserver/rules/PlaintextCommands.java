@@ -28,7 +28,8 @@ final class PlaintextCommands {
                                 runs.stream().map(RunReplacement::position).toList()),
                         new PlaintextCommand.AdvancePlaintextWalk(
                                 partition.bucket(), key, 1, ByteBuffer.allocate(0), true, 0, ""),
-                        new PlaintextCommand.DropPlaintextWalks(partition.bucket()))
+                        new PlaintextCommand.DropPlaintextWalks(partition.bucket()),
+                        new PlaintextCommand.BeginReencryption(1, List.of()))
                 .filter(type::isInstance)
                 .findFirst()
                 .orElseThrow();

@@ -94,7 +94,7 @@ class EncryptedRowsFormatTest {
                                 null,
                                 new Content.Runs(List.of(new StoredRun.InExtent(SLICE)))),
                         "0a10d41d8cd98f00b204e9800998ecf8427e10e80718012a260a240a120901000000000000001102000000000000001005180120f80730e807a20103010009"),
-                new Golden<>("fence", ContentRows.SEAL_FENCES, new StoredFence(3, 5), "08031005"),
+                new Golden<>("fence", ContentRows.SEAL_FENCES, new StoredFence(3, 5, 0), "08031005"),
                 new Golden<>(
                         "bucket with encryption",
                         BucketRows.BUCKETS,

@@ -7,7 +7,10 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.rewrite.PlaintextWalk;
 import io.coffer.common.metadata.rewrite.TierPlaintext;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.ExposedRows;
 import io.coffer.metaserver.state.content.PlaintextRows;
+import io.coffer.metaserver.state.content.StoredFence;
 import io.coffer.proto.metadata.RewriteMessages;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -28,6 +31,16 @@ class PlaintextRowsFormatTest {
                 .isEqualTo("50" + "0000000000000007" + "6b");
         assertThat(HEX.formatHex(PlaintextRows.WALKS.codec().encode(walk))).isEqualTo(golden);
         assertThat(PlaintextRows.WALKS.codec().decode(HEX.parseHex(golden))).isEqualTo(walk);
+    }
+
+    @Test
+    void theRowsOfExposedRuns() {
+        assertThat(HEX.formatHex(
+                        DerivedCodec.encode(new ExposedRows.Summary(1, 2, 300), RewriteMessages.ExposedRow.class)
+                                .toByteArray()))
+                .isEqualTo("0801" + "1002" + "18ac02");
+        assertThat(HEX.formatHex(ContentRows.SEAL_FENCES.codec().encode(new StoredFence(3, 5, 2))))
+                .isEqualTo("0803" + "1005" + "1802");
     }
 
     @Test

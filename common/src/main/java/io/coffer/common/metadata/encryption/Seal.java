@@ -17,6 +17,9 @@ public record Seal(ByteBuffer bytes) {
     /** The seal of unencrypted bytes. */
     public static final Seal NONE = new Seal(ByteBuffer.allocate(0));
 
+    /** The second byte of a seal whose data key was first wrapped before a renewal, and wrapped again after it. */
+    public static final byte EXPOSED = 2;
+
     private static final byte VERSION = 1;
     private static final byte DERIVED = 2;
     private static final int DERIVED_BYTES = 1 + 2 * Long.BYTES;
@@ -52,12 +55,19 @@ public record Seal(ByteBuffer bytes) {
     /** Which key of the key store has wrapped it; null for none, a derived seal, or a customer's key. */
     public @Nullable Wrapper wrapper() {
         int at = bytes.position();
-        if (bytes.remaining() < WRAPPER_END || bytes.get(at) != VERSION || bytes.get(at + 1) != 0) {
+        if (bytes.remaining() < WRAPPER_END
+                || bytes.get(at) != VERSION
+                || (bytes.get(at + 1) != 0 && bytes.get(at + 1) != EXPOSED)) {
             return null;
         }
         return new Wrapper(
                 new UUID(bytes.getLong(at + KEY), bytes.getLong(at + KEY + Long.BYTES)),
                 bytes.getInt(at + WRAPPER_END - Integer.BYTES));
+    }
+
+    /** Whether the data key is older than a renewal, although the version that wraps it is not. */
+    public boolean hasExposedKey() {
+        return wrapper() != null && bytes.get(bytes.position() + 1) == EXPOSED;
     }
 
     /** Whether a version of the key before this one has wrapped it. */

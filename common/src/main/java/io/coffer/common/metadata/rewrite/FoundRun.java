@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.rewrite;
 
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.VersionLock;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param storageClass the id of the defined class of the version or upload; 0 if it has none
  * @param lock that of the version or upload; null unless it is active and binds the bytes. A recovery window adds a legal hold
  * @param plaintext whether the run is not encrypted, although its group has begun to encrypt all runs
+ * @param exposed set by {@link PlaintextQuery.FindPlaintext} if the run needs a new data key. The successor then has one, and its seal
  */
 public record FoundRun(
         ByteBuffer position,
@@ -30,10 +32,14 @@ public record FoundRun(
         long version,
         long storageClass,
         @Nullable VersionLock lock,
-        boolean plaintext) {
+        boolean plaintext,
+        @Nullable Exposed exposed) {
     public FoundRun {
         position = position.asReadOnlyBuffer();
     }
+
+    /** The seal and the encryption context of a run whose data key an intruder may know. */
+    public record Exposed(Seal seal, String context) {}
 
     public boolean isLocked() {
         return lock != null;

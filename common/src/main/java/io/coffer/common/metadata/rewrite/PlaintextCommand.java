@@ -29,7 +29,7 @@ public sealed interface PlaintextCommand<R extends Reply> extends BucketGroupCom
         }
     }
 
-    /** Replaces inline plaintext by compare-and-set, and returns the number of replaced runs. SEAL_TOO_OLD. */
+    /** Replaces inline plaintext, or an exposed inline run, by compare-and-set, and returns the number of replaced runs. SEAL_TOO_OLD. */
     record EncryptInline(PartitionRef partition, List<SealedInline> runs) implements PlaintextCommand<CountReply> {
         public EncryptInline {
             runs = List.copyOf(runs);
@@ -69,4 +69,15 @@ public sealed interface PlaintextCommand<R extends Reply> extends BucketGroupCom
 
     /** Deletes a batch of a bucket's walks, but only if the group serves no version or upload of that bucket. */
     record DropPlaintextWalks(BucketId bucket) implements PlaintextCommand<Reply.Done> {}
+
+    /**
+     * Queues a walk for each bucket, and makes all walks look for exposed runs too. Nothing happens if the group works for this renewal already.
+     *
+     * @param renewed the first version of each master key that an intruder cannot know
+     */
+    record BeginReencryption(long renewalMillis, List<Seal.Wrapper> renewed) implements PlaintextCommand<Reply.Done> {
+        public BeginReencryption {
+            renewed = List.copyOf(renewed);
+        }
+    }
 }

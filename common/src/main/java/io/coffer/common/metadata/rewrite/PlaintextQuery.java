@@ -11,7 +11,7 @@ public sealed interface PlaintextQuery<R extends Reply> extends BucketGroupQuery
     /** @param after null to begin with the first walk */
     record ListPlaintextWalks(@Nullable PlaintextWalk after, int limit) implements PlaintextQuery<PlaintextWalks> {}
 
-    /** Walks in the order of {@link FindRuns}, and passes over the rows that are encrypted. */
+    /** Walks in the order of {@link FindRuns}, and passes over the runs that are encrypted and not exposed. */
     record FindPlaintext(PartitionRef partition, String key, ByteBuffer position)
             implements PlaintextQuery<FoundPlaintext> {
         public FindPlaintext {
@@ -20,4 +20,6 @@ public sealed interface PlaintextQuery<R extends Reply> extends BucketGroupQuery
     }
 
     record GetEncryptionProgress() implements PlaintextQuery<EncryptionProgress> {}
+
+    record GetReencryptionProgress() implements PlaintextQuery<ReencryptionProgress> {}
 }

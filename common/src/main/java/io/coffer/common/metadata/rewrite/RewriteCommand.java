@@ -15,7 +15,7 @@ public sealed interface RewriteCommand<R extends Reply> extends BucketGroupComma
     /**
      * Moves runs by compare-and-set, and returns their number. A run that has changed stays as it is, and so does that of a locked version
      * without {@link RunReplacement#takesLocked}. It is refused with SOURCE_CHANGED if the
-     * partition knows another policy change than the sender, and with EXTENT_TOO_OLD and NO_SUCH_VOLUME as a commit is. After these refusals,
+     * partition knows another policy change than the sender, and with EXTENT_TOO_OLD, NO_SUCH_VOLUME and SEAL_TOO_OLD as a commit is. After these refusals,
      * and if no run has moved, a new successor is not referenced and its writer may delete it.
      *
      * @param isNew whether the successors lie in one extent that was written for this command; otherwise they must be in use, and

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.content.ExposedRows;
 import io.coffer.metaserver.state.content.MoveQueue;
 import io.coffer.metaserver.state.content.RewriteRows;
 import io.coffer.metaserver.store.Transaction;
@@ -25,6 +26,7 @@ public final class Revisits {
     /** Notes a payload that is committed under a key. */
     public static void noteWrite(PartitionScope scope, PartitionRef writer, String key, Payload payload)
             throws RefusedException {
+        ExposedRows.noteWrite(scope.tx(), scope.stamp(), scope.bucket(), key, payload);
         if (isOutdated(writer, scope.partition())
                 || (payload instanceof Payload.Shared shared && mayHaveOtherLayout(scope.tx(), shared))) {
             queue(scope.tx(), scope.stamp(), scope.bucket(), key);

@@ -5,6 +5,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.rewrite.PlaintextWalk;
 import io.coffer.common.metadata.rewrite.TierPlaintext;
@@ -21,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,9 +96,14 @@ public final class PlaintextRows {
 
     /** Makes sure that a walk passes all rows of a key, or of the bucket if the key is empty. */
     public static void queue(Transaction tx, Stamp stamp, BucketId bucket, String key) {
-        if (!isTracked(tx)) {
-            return;
+        if (isTracked(tx)) {
+            enqueue(tx, stamp, bucket, key);
         }
+    }
+
+    /** The same in a group that may track only {@linkplain ExposedRows exposed runs}. */
+    public static void enqueue(Transaction tx, Stamp stamp, BucketId bucket, String key) {
+        ExposedRows.setFinished(tx, 0);
         PlaintextWalk walk = tx.get(WALKS, walk(bucket, key));
         if (walk == null) {
             put(tx, new PlaintextWalk(bucket, key, stamp.tick(), ByteBuffer.allocate(0), 0, false, ""));
@@ -114,12 +121,17 @@ public final class PlaintextRows {
 
     public static void finish(Transaction tx, Stamp stamp, PlaintextWalk walk) {
         tx.delete(WALKS, walk(walk.bucket(), walk.key()));
-        if (requireSummary(tx).finishedMillis() == 0 && !hasWalks(tx)) {
-            setFinished(tx, stamp.dateMillis());
+        Summary summary = summary(tx);
+        boolean converts = summary != null && summary.finishedMillis() == 0;
+        if ((converts || ExposedRows.isRunning(tx)) && !hasWalks(tx)) {
+            ExposedRows.setFinished(tx, stamp.dateMillis());
+            if (converts) {
+                setFinished(tx, stamp.dateMillis());
+            }
         }
     }
 
-    private static boolean hasWalks(Reader reader) {
+    static boolean hasWalks(Reader reader) {
         try (Rows<PlaintextWalk> rows = reader.scanPrefix(WALKS, walks())) {
             return rows.valid();
         }
@@ -137,25 +149,29 @@ public final class PlaintextRows {
 
     /** The runs of some content that have no seal. */
     public static List<StoredRun> plaintext(Reader reader, Content content) {
+        return runs(reader, content, Seal::isNone);
+    }
+
+    static List<StoredRun> runs(Reader reader, Content content, Predicate<Seal> wanted) {
         List<StoredRun> found = new ArrayList<>();
-        addPlaintext(reader, content, found);
+        addRuns(reader, content, wanted, found);
         return found;
     }
 
-    private static void addPlaintext(Reader reader, Content content, List<StoredRun> found) {
+    private static void addRuns(Reader reader, Content content, Predicate<Seal> wanted, List<StoredRun> found) {
         switch (content) {
             case Content.Runs(List<StoredRun> runs) ->
-                runs.stream().filter(run -> run.seal().isNone()).forEach(found::add);
+                runs.stream().filter(run -> wanted.test(run.seal())).forEach(found::add);
             case Content.Assembly(UploadId upload) ->
                 reader.all(ContentRows.PARTS, ContentRows.assembly(upload))
-                        .forEach(part -> addPlaintext(reader, part.content(), found));
+                        .forEach(part -> addRuns(reader, part.content(), wanted, found));
             case Content.Chain chain -> {
                 try (Rows<StoredPiece> pieces = reader.scan(
                         ContentRows.PIECES,
                         ContentRows.piece(chain.id(), 1),
                         ContentRows.piece(chain.id(), chain.length() + 1))) {
                     for (; pieces.valid(); pieces.next()) {
-                        addPlaintext(reader, pieces.value().content(), found);
+                        addRuns(reader, pieces.value().content(), wanted, found);
                     }
                 }
             }

@@ -33,6 +33,7 @@ public final class RewriteRows {
 
     private static final byte SUCCESSORS_PART = 5;
     private static final byte REVISITS_PART = 6;
+    private static final byte REKEYED_PART = 0x53;
     private static final byte[] CHANGES = Keys.utf8("packing_changes");
 
     private RewriteRows() {}
@@ -57,18 +58,34 @@ public final class RewriteRows {
 
     /** The place to which a run last moved from the bytes of a slice; null if none did. That extent may no longer be in use. */
     public static @Nullable ExtentSlice successor(Reader reader, ExtentSlice slice) {
-        return reader.get(SUCCESSORS, successorRow(slice));
+        return reader.get(SUCCESSORS, successorRow(SUCCESSORS_PART, slice));
     }
 
     public static void putSuccessor(Transaction tx, ExtentSlice slice, ExtentSlice successor) {
-        tx.put(SUCCESSORS, successorRow(slice), successor);
+        tx.put(SUCCESSORS, successorRow(SUCCESSORS_PART, slice), successor);
+    }
+
+    /** The same for the last copy under a new data key, with its seal. It has its own row, because no other move may take it for the same bytes. */
+    public static @Nullable ExtentSlice rekeyed(Reader reader, ExtentSlice slice) {
+        return reader.get(SUCCESSORS, successorRow(REKEYED_PART, slice));
+    }
+
+    public static void putRekeyed(Transaction tx, ExtentSlice slice, ExtentSlice successor) {
+        tx.put(SUCCESSORS, successorRow(REKEYED_PART, slice), successor);
     }
 
     /** Deletes the successor rows of an extent that is being forgotten. */
     public static void forget(Transaction tx, ExtentId extent) {
+        forget(tx, SUCCESSORS_PART, extent);
+        if (ExposedRows.isTracked(tx)) {
+            forget(tx, REKEYED_PART, extent);
+        }
+    }
+
+    private static void forget(Transaction tx, byte part, ExtentId extent) {
         List<byte[]> found = new ArrayList<>();
         try (Rows<ExtentSlice> rows =
-                tx.scanPrefix(SUCCESSORS, successorRows(extent, 0).array())) {
+                tx.scanPrefix(SUCCESSORS, successorRows(part, extent, 0).array())) {
             for (; rows.valid(); rows.next()) {
                 found.add(rows.key());
             }
@@ -76,16 +93,14 @@ public final class RewriteRows {
         found.forEach(row -> tx.delete(SUCCESSORS, row));
     }
 
-    private static byte[] successorRow(ExtentSlice slice) {
-        return successorRows(slice.extent(), Integer.BYTES)
+    private static byte[] successorRow(byte part, ExtentSlice slice) {
+        return successorRows(part, slice.extent(), Integer.BYTES)
                 .putInt(slice.packStart())
                 .array();
     }
 
-    private static ByteBuffer successorRows(ExtentId extent, int more) {
-        return ByteBuffer.allocate(1 + 2 * Long.BYTES + more)
-                .put(SUCCESSORS_PART)
-                .put(ContentRows.extent(extent));
+    private static ByteBuffer successorRows(byte part, ExtentId extent, int more) {
+        return ByteBuffer.allocate(1 + 2 * Long.BYTES + more).put(part).put(ContentRows.extent(extent));
     }
 
     /** A counter that spares the packing job the walk of a bucket in which it would find nothing new. */

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Transaction;
 import java.util.List;
 import java.util.UUID;
@@ -15,8 +16,7 @@ public final class SealFences {
 
     /** SEAL_TOO_OLD for a seal that may not come in any more. */
     public static void admit(Transaction tx, Seal seal) throws RefusedException {
-        Seal.Wrapper wrapper = seal.wrapper();
-        if (wrapper != null && wrapper.version() < fence(tx, wrapper.key()).below()) {
+        if (!admits(tx, seal)) {
             throw new RefusedException(Refusal.SEAL_TOO_OLD);
         }
     }
@@ -42,12 +42,31 @@ public final class SealFences {
             tx.put(
                     ContentRows.SEAL_FENCES,
                     ContentRows.sealFence(wrapper.key()),
-                    new StoredFence(fence.below(), fence.moved() + 1));
+                    new StoredFence(fence.below(), fence.moved() + 1, fence.exposedBelow()));
         }
     }
 
-    public static StoredFence fence(Transaction tx, UUID key) {
-        StoredFence fence = tx.get(ContentRows.SEAL_FENCES, ContentRows.sealFence(key));
+    /** Refuses the versions before this one from now on, and takes their runs for exposed. */
+    public static void expose(Transaction tx, Seal.Wrapper first) {
+        StoredFence fence = fence(tx, first.key());
+        tx.put(
+                ContentRows.SEAL_FENCES,
+                ContentRows.sealFence(first.key()),
+                new StoredFence(
+                        Math.max(fence.below(), first.version()),
+                        fence.moved(),
+                        Math.max(fence.exposedBelow(), first.version())));
+    }
+
+    /** Whether {@link #admit} lets a seal in. */
+    public static boolean admits(Reader reader, Seal seal) {
+        Seal.Wrapper wrapper = seal.wrapper();
+        return wrapper == null
+                || wrapper.version() >= fence(reader, wrapper.key()).below();
+    }
+
+    public static StoredFence fence(Reader reader, UUID key) {
+        StoredFence fence = reader.get(ContentRows.SEAL_FENCES, ContentRows.sealFence(key));
         return fence == null ? StoredFence.NONE : fence;
     }
 }

@@ -7,18 +7,20 @@ import io.coffer.proto.metadata.RowMessages;
  *
  * @param below the first version whose seals may
  * @param moved runs with an earlier one that commands have put into another row since
+ * @param exposedBelow runs with earlier versions are encrypted again; at most {@code below}
  */
-public record StoredFence(int below, long moved) {
-    public static final StoredFence NONE = new StoredFence(0, 0);
+public record StoredFence(int below, long moved, int exposedBelow) {
+    public static final StoredFence NONE = new StoredFence(0, 0, 0);
 
     RowMessages.SealFenceRow toRow() {
         return RowMessages.SealFenceRow.newBuilder()
                 .setBelow(below)
                 .setMoved(moved)
+                .setExposedBelow(exposedBelow)
                 .build();
     }
 
     static StoredFence fromRow(RowMessages.SealFenceRow row) {
-        return new StoredFence(row.getBelow(), row.getMoved());
+        return new StoredFence(row.getBelow(), row.getMoved(), row.getExposedBelow());
     }
 }

@@ -38,7 +38,7 @@ public final class SealRules {
         check(c);
         StoredFence fence = SealFences.fence(tx, c.key());
         if (c.below() > fence.below()) {
-            fence = new StoredFence(c.below(), fence.moved());
+            fence = new StoredFence(c.below(), fence.moved(), fence.exposedBelow());
             tx.put(ContentRows.SEAL_FENCES, ContentRows.sealFence(c.key()), fence);
         }
         int replaced = 0;

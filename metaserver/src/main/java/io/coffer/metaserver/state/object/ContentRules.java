@@ -18,6 +18,7 @@ import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.ExposedRows;
 import io.coffer.metaserver.state.content.Forwards;
 import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
@@ -289,6 +290,15 @@ public final class ContentRules {
                 stamp.nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
     }
 
+    /** The same for content whose successor has another data key. A restore cannot use that one, so these bytes are kept like deleted ones. */
+    public static void retireRekeyed(Transaction tx, Stamp stamp, Content content) {
+        retire(
+                tx,
+                stamp.tick(),
+                new Retired(null, "", content),
+                stamp.nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
+    }
+
     private static void retire(Transaction tx, long wanted, Retired retired, long dueMillis) {
         // Replicas have the sequences of other groups, so the number may be taken.
         long id = wanted;
@@ -349,6 +359,7 @@ public final class ContentRules {
             TierRows.countExtent(tx, extent, -1, 1);
             RestoredCopies.drop(tx, id, nowMillis);
             PlaintextRows.releaseRemote(tx, id, extent);
+            ExposedRows.releaseRemote(tx, id, extent);
         }
         if (stored.standsInFor() != null && id.equals(stored.extent())) {
             StandInQueue.remove(tx, id);

@@ -15,6 +15,7 @@ import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.change.BucketLog;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
+import io.coffer.metaserver.state.content.ExposedRows;
 import io.coffer.metaserver.state.content.LockQueue;
 import io.coffer.metaserver.state.content.MoveQueue;
 import io.coffer.metaserver.state.content.PlaintextRows;
@@ -247,8 +248,9 @@ public final class KeyVersions {
         log(kind, version);
     }
 
-    /** Notes a version in a row that the search for plaintext may have passed. */
+    /** Notes a version in a row that the search for plaintext and exposed runs may have passed. */
     void notePlaintext(StoredVersion version) {
+        ExposedRows.noteContent(tx, scope.stamp(), scope.bucket(), key, version.content());
         if (version.mayHavePlaintext()) {
             PlaintextRows.noteContent(tx, scope.stamp(), scope.bucket(), key, version.content());
         }

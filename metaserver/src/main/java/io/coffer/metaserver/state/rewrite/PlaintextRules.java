@@ -12,6 +12,7 @@ import io.coffer.common.metadata.rewrite.PlaintextCommand;
 import io.coffer.common.metadata.rewrite.PlaintextQuery;
 import io.coffer.common.metadata.rewrite.PlaintextWalk;
 import io.coffer.common.metadata.rewrite.PlaintextWalks;
+import io.coffer.common.metadata.rewrite.ReencryptionProgress;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.PartitionScope;
@@ -19,7 +20,9 @@ import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ExposedRows;
 import io.coffer.metaserver.state.content.PlaintextRows;
+import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.state.content.StoredRun;
 import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.state.upload.UploadRows;
@@ -47,16 +50,31 @@ public final class PlaintextRules {
             case PlaintextCommand.ConfirmEncryption c -> {
                 requireBatch(c.rows());
                 PartitionScope scope = PartitionScope.forUpkeep(tx, stamp, c.partition());
-                for (ByteBuffer row : PlaintextRows.isTracked(tx) ? c.rows() : List.<ByteBuffer>of()) {
+                for (ByteBuffer row :
+                        PlaintextRows.isTracked(tx) || ExposedRows.isTracked(tx) ? c.rows() : List.<ByteBuffer>of()) {
                     confirm(scope, RunPosition.decodeIn(scope, row));
                 }
             }
             case PlaintextCommand.AdvancePlaintextWalk c -> {
-                return new PlaintextWalks(advance(tx, stamp, c), false);
+                return new PlaintextWalks(advance(tx, stamp, c), false, 0);
             }
             case PlaintextCommand.DropPlaintextWalks(BucketId bucket) -> drop(tx, stamp, bucket);
+            case PlaintextCommand.BeginReencryption c -> begin(tx, stamp, c);
         }
         return Reply.DONE;
+    }
+
+    private static void begin(Transaction tx, Stamp stamp, PlaintextCommand.BeginReencryption c) {
+        if (ExposedRows.renewalMillis(tx) == c.renewalMillis()) {
+            return;
+        }
+        c.renewed().forEach(first -> SealFences.expose(tx, first));
+        ExposedRows.begin(tx, stamp, c.renewalMillis());
+        for (StoredPartition stored : partitions(tx)) {
+            if (Usage.of(tx, stored.partition().id()).rows() > 0) {
+                PlaintextRows.enqueue(tx, stamp, stored.bucket(), "");
+            }
+        }
     }
 
     private static void requireBatch(List<?> positions) throws RefusedException {
@@ -69,21 +87,27 @@ public final class PlaintextRules {
         if (!(at.section() == RunPosition.Section.UPLOADS
                 ? confirmUpload(scope.tx(), at)
                 : confirmVersion(scope.tx(), at))) {
-            PlaintextRows.queue(scope.tx(), scope.stamp(), scope.bucket(), at.key());
+            PlaintextRows.enqueue(scope.tx(), scope.stamp(), scope.bucket(), at.key());
         }
     }
 
     /** An upload never gets an encryption, because a part that began before the upgrade may still arrive. Its completion queues its key. */
     private static boolean confirmUpload(Transaction tx, RunPosition at) {
+        Content parts = new Content.Assembly(UploadRows.uploadId(at.rowKey()));
         return tx.get(UploadRows.UPLOADS, at.rowKey()) == null
-                || areRemote(tx, PlaintextRows.plaintext(tx, new Content.Assembly(UploadRows.uploadId(at.rowKey()))));
+                || ((!PlaintextRows.isTracked(tx) || areRemote(tx, PlaintextRows.plaintext(tx, parts)))
+                        && areRemote(tx, ExposedRows.exposed(tx, parts)));
     }
 
     /** Returns false if the key needs another walk. A version that has left its row may be in a section that this walk omits. */
     private static boolean confirmVersion(Transaction tx, RunPosition at) {
         StoredVersion version = tx.get(at.versions(), at.rowKey());
-        if (version == null || !version.mayHavePlaintext()) {
-            return version != null;
+        if (version == null) {
+            return false;
+        }
+        boolean isRenewed = areRemote(tx, ExposedRows.exposed(tx, version.content()));
+        if (!version.mayHavePlaintext() || !PlaintextRows.isTracked(tx)) {
+            return isRenewed;
         }
         List<StoredRun> left = PlaintextRows.plaintext(tx, version.content());
         if (left.isEmpty()) {
@@ -92,7 +116,7 @@ public final class PlaintextRules {
                     at.rowKey(),
                     version.withAttributes(version.attributes().withEncryption(Encryption.STORE_KEY)));
         }
-        return areRemote(tx, left);
+        return areRemote(tx, left) && isRenewed;
     }
 
     /** Counts the runs that lie in remote tiers, and returns whether all do. */
@@ -101,7 +125,11 @@ public final class PlaintextRules {
         for (StoredRun run : runs) {
             if (run instanceof StoredRun.InExtent(ExtentSlice slice)
                     && slice.volume().isTier()) {
-                PlaintextRows.noteRemote(tx, slice);
+                if (run.seal().isNone()) {
+                    PlaintextRows.noteRemote(tx, slice);
+                } else {
+                    ExposedRows.noteRemote(tx, slice);
+                }
             } else {
                 all = false;
             }
@@ -152,8 +180,10 @@ public final class PlaintextRules {
                                         ? PlaintextRows.walks()
                                         : Keys.after(PlaintextRows.walk(after.bucket(), after.key())),
                                 Math.min(limit, Query.MAX_PAGE)),
-                        !PlaintextRows.isTracked(reader) && !ClusterVersionRules.isOfEarlierRelease(reader));
+                        !PlaintextRows.isTracked(reader) && !ClusterVersionRules.isOfEarlierRelease(reader),
+                        ExposedRows.renewalMillis(reader));
             case PlaintextQuery.GetEncryptionProgress() -> progress(reader);
+            case PlaintextQuery.GetReencryptionProgress() -> reencryption(reader);
         };
     }
 
@@ -165,6 +195,36 @@ public final class PlaintextRules {
                     ? EncryptionProgress.of(EncryptionProgress.State.RUNNING)
                     : EncryptionProgress.NOT_NEEDED;
         }
+        Walked walked = walked(reader);
+        // After the conversion, the walks and their problems may be those of exposed runs.
+        boolean isOver = summary.finishedMillis() != 0 && ExposedRows.isTracked(reader);
+        return new EncryptionProgress(
+                summary.finishedMillis() == 0 ? EncryptionProgress.State.RUNNING : EncryptionProgress.State.DONE,
+                summary.finishedMillis(),
+                isOver ? walked.total() : walked.done(),
+                walked.total(),
+                summary.inTiers(),
+                isOver ? "" : walked.problem());
+    }
+
+    private static ReencryptionProgress reencryption(Reader reader) {
+        ExposedRows.Summary summary = ExposedRows.summary(reader);
+        if (summary == null) {
+            return ReencryptionProgress.NOT_ASKED;
+        }
+        Walked walked = walked(reader);
+        return new ReencryptionProgress(
+                summary.renewalMillis(),
+                summary.finishedMillis(),
+                walked.done(),
+                walked.total(),
+                summary.tierBytes(),
+                walked.problem());
+    }
+
+    private record Walked(long done, long total, String problem) {}
+
+    private static Walked walked(Reader reader) {
         long total = 0;
         long left = 0;
         for (StoredPartition stored : partitions(reader)) {
@@ -174,12 +234,9 @@ public final class PlaintextRules {
             left += walk == null ? 0 : Math.max(0, bytes - walk.scannedBytes());
         }
         List<PlaintextWalk> walks = walks(reader, PlaintextRows.walks(), PlaintextRows.walks(), MAX_WALKS);
-        return new EncryptionProgress(
-                summary.finishedMillis() == 0 ? EncryptionProgress.State.RUNNING : EncryptionProgress.State.DONE,
-                summary.finishedMillis(),
+        return new Walked(
                 total - left,
                 total,
-                summary.inTiers(),
                 walks.stream()
                         .map(PlaintextWalk::problem)
                         .filter(problem -> !problem.isEmpty())

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.identity.CountReply;
 import io.coffer.common.metadata.object.DataRun;
@@ -26,6 +27,7 @@ import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.ExposedRows;
 import io.coffer.metaserver.state.content.PartLayout;
 import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.RewriteRows;
@@ -51,7 +53,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the {@link RewriteCommand}s. Nothing of a version or part changes except the place of its bytes, and the seal of plaintext. */
+/** Applies the {@link RewriteCommand}s. Nothing of a version or part changes except the place of its bytes, and the seal of a run that is encrypted anew. */
 public final class RewriteRules {
     private final PartitionScope scope;
     private final Transaction tx;
@@ -108,6 +110,9 @@ public final class RewriteRules {
         RewriteRules rules = new RewriteRules(scope, c.isNew());
         for (RunReplacement replacement : c.replacements()) {
             rules.admit(replacement.successor());
+            if (replacement.rekeys()) {
+                SealFences.admit(scope.tx(), replacement.successor().seal());
+            }
         }
         for (RunReplacement replacement : c.replacements()) {
             rules.replace(replacement);
@@ -138,23 +143,31 @@ public final class RewriteRules {
             SealFences.admit(scope.tx(), inline.seal());
             rules.change(
                     RunPosition.decodeIn(scope, inline.position()),
-                    new Change(
-                            inline.fingerprint(),
-                            attributes -> attributes.encryption() == null,
-                            (run, _) -> rules.seal(run, inline)));
+                    new Change(inline.fingerprint(), _ -> true, (run, _) -> rules.seal(run, inline)));
         }
         return new CountReply(rules.moves.finish());
     }
 
     private StoredRun seal(StoredRun run, PlaintextCommand.SealedInline inline) throws RefusedException {
         if (!(run instanceof StoredRun.InlineRow row)
-                || !row.seal().isNone()
-                || inline.seal().wrapper() == null
-                || inline.sealed().remaining() != SealedLayout.sealedLength(row.size())) {
+                || !(row.seal().isNone() ? inline.seal().wrapper() != null : mayRekey(row.seal(), inline.seal()))
+                || inline.sealed().remaining()
+                        != (row.seal().isNone() ? SealedLayout.sealedLength(row.size()) : row.rowSize())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "not the encrypted form of an inline run");
         }
         moves.release(run);
-        return ContentRules.putInline(scope, new DataRun.InlineRun(inline.sealed(), 0, row.size(), inline.seal()));
+        return ContentRules.putInline(
+                scope, new DataRun.InlineRun(inline.sealed(), row.offset(), row.size(), inline.seal()));
+    }
+
+    /** Only an exposed run gets another data key, and it keeps its master key. */
+    private boolean mayRekey(Seal before, Seal after) {
+        Seal.Wrapper former = before.wrapper();
+        Seal.Wrapper next = after.wrapper();
+        return ExposedRows.isTracked(tx)
+                && ExposedRows.isExposed(tx, before)
+                && next != null
+                && (former == null || former.key().equals(next.key()));
     }
 
     private void replace(RunReplacement replacement) throws RefusedException {
@@ -162,7 +175,9 @@ public final class RewriteRules {
         Change change = new Change(
                 replacement.fingerprint(),
                 attributes -> mayMove(attributes, replacement),
-                (run, stored) -> move(at.key(), run, stored, replacement.successor()));
+                (run, stored) -> replacement.rekeys()
+                        ? rekey(run, stored, replacement)
+                        : move(at.key(), run, stored, replacement.successor()));
         boolean moved = (isNew || RunMoves.inUse(tx, replacement.successor()) != null) && change(at, change);
         if (!moved) {
             Revisits.noteMove(scope, at.key(), at.key());
@@ -174,6 +189,33 @@ public final class RewriteRules {
         VolumeId to = replacement.successor().volume();
         return (!to.isTier() || ClassMark.of(attributes).id() == to.value())
                 && (replacement.takesLocked() || !isLocked(attributes));
+    }
+
+    private @Nullable StoredRun rekey(StoredRun run, DataRun stored, RunReplacement replacement)
+            throws RefusedException {
+        ExtentSlice successor = replacement.successor();
+        if (!run.seal().equals(replacement.formerSeal())) {
+            return null;
+        }
+        // A restore takes equal origins for equal bytes.
+        if (!(stored instanceof DataRun.ExtentRun(ExtentSlice before))
+                || !mayRekey(run.seal(), successor.seal())
+                || successor.extentLength() != before.extentLength()
+                || successor.origin() == before.origin()
+                || successor.volume().isTier()) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, "extent " + successor.extent() + " is no copy under a new data key");
+        }
+        if (!isNew && !successor.equals(RewriteRows.rekeyed(tx, before))) {
+            return null;
+        }
+        if (isNew && ContentRules.requireExtent(tx, before.extent()).references() > 1) {
+            RewriteRows.putRekeyed(tx, before, successor);
+        }
+        if (successor.packing() == null) {
+            RewriteRows.countExtent(tx, scope.bucket(), successor);
+        }
+        return moves.rekey(run, successor, scope.bucket());
     }
 
     private @Nullable StoredRun move(String key, StoredRun run, DataRun stored, ExtentSlice successor)
@@ -200,6 +242,8 @@ public final class RewriteRules {
                     PlaintextRows.reopen(tx);
                 }
                 PlaintextRows.queue(tx, scope.stamp(), scope.bucket(), key);
+            } else if (before.volume().isTier() && ExposedRows.isTracked(tx) && ExposedRows.isExposed(tx, run.seal())) {
+                PlaintextRows.enqueue(tx, scope.stamp(), scope.bucket(), key);
             }
         }
         if (successor.packing() == null) {

@@ -25,6 +25,7 @@ public final class RunMoves {
     private final Transaction tx;
     private final Stamp stamp;
     private final List<StoredRun> replaced = new ArrayList<>();
+    private final List<StoredRun> rekeyed = new ArrayList<>();
 
     public RunMoves(Transaction tx, Stamp stamp) {
         this.tx = tx;
@@ -59,6 +60,17 @@ public final class RunMoves {
      * @param bucket the bucket that repacks a new pack when it becomes mostly unused
      */
     public StoredRun move(StoredRun run, ExtentSlice successor, BucketId bucket) {
+        replaced.add(run);
+        return place(run, successor, bucket);
+    }
+
+    /** The same for a copy under another data key, whose seal the successor has. */
+    StoredRun rekey(StoredRun run, ExtentSlice successor, BucketId bucket) {
+        rekeyed.add(run);
+        return place(run, successor, bucket).withSeal(successor.seal());
+    }
+
+    private StoredRun place(StoredRun run, ExtentSlice successor, BucketId bucket) {
         if (inUse(tx, successor) != null) {
             ContentRules.reference(tx, successor);
         } else {
@@ -72,7 +84,6 @@ public final class RunMoves {
             tx.put(ContentRows.EXTENTS, ContentRows.extent(successor.extent()), unused.plusRun(successor, 1));
             TierRows.countExtent(tx, unused, 1, 0);
         }
-        replaced.add(run);
         return new StoredRun.InExtent(
                 switch (run) {
                     case StoredRun.InExtent(ExtentSlice slice) -> slice.movedTo(successor);
@@ -99,6 +110,9 @@ public final class RunMoves {
         if (!replaced.isEmpty()) {
             ContentRules.retireReplaced(tx, stamp, new Content.Runs(replaced));
         }
-        return replaced.size();
+        if (!rekeyed.isEmpty()) {
+            ContentRules.retireRekeyed(tx, stamp, new Content.Runs(rekeyed));
+        }
+        return replaced.size() + rekeyed.size();
     }
 }

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
@@ -24,9 +25,11 @@ import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.ExposedRows;
 import io.coffer.metaserver.state.content.PartLayout;
 import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.RewriteRows;
+import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
@@ -65,6 +68,10 @@ public final class RunWalk {
 
     private final boolean tracksPlaintext;
     private final boolean onlyPlaintext;
+
+    /** Whether a search for plaintext also finds exposed runs. */
+    private final boolean withExposed;
+
     private final List<FoundRun> found = new ArrayList<>();
 
     /** The rows that a search for plaintext has passed, and that may have some. */
@@ -80,6 +87,10 @@ public final class RunWalk {
 
     private long storageClass;
     private @Nullable VersionLock lock;
+    private String context = "";
+
+    /** Whether the row that the walk is at needs no confirmation so far. */
+    private boolean isSettled;
 
     /** Set when the page is full. */
     private @Nullable RunPosition next;
@@ -90,6 +101,7 @@ public final class RunWalk {
         this.partition = Partitions.requireOpenOrClosed(reader, query.partition());
         this.tracksPlaintext = PlaintextRows.isTracked(reader);
         this.onlyPlaintext = onlyPlaintext;
+        this.withExposed = onlyPlaintext && ExposedRows.isTracked(reader);
         this.lockMillis = Stamp.after(reader).lockMillis();
     }
 
@@ -177,16 +189,21 @@ public final class RunWalk {
         return next == null;
     }
 
-    private void enter(ObjectAttributes attributes) {
+    private void enter(RunPosition from, ObjectAttributes attributes) {
+        Encryption encryption = attributes.encryption();
+        context = encryption == null ? "" : encryption.context();
+        // An earlier page may have found runs of a row that this one continues.
+        isSettled = encryption != null && from.part() == 0 && from.offset() == 0;
         storageClass = ClassMark.of(attributes).id();
         lock = LockRules.onBytes(reader, partition, attributes.lock(), lockMillis);
     }
 
     private void addVersion(RunPosition from, StoredVersion version) {
         sequence = version.sequence();
-        enter(version.attributes());
+        enter(from, version.attributes());
+        isSettled |= version.deleteMarker();
         long before = scannedBytes;
-        if (onlyPlaintext && !version.mayHavePlaintext()) {
+        if (onlyPlaintext && !withExposed && !version.mayHavePlaintext()) {
             scannedBytes += version.size();
         } else {
             if (from.offset() < version.size()) {
@@ -201,12 +218,12 @@ public final class RunWalk {
     }
 
     private void addUpload(RunPosition from, StoredUpload stored) {
-        if (onlyPlaintext && stored.attributes().encryption() != null) {
+        if (onlyPlaintext && !withExposed && stored.attributes().encryption() != null) {
             scannedBytes += stored.bytes();
             return;
         }
         sequence = 0;
-        enter(stored.attributes());
+        enter(from, stored.attributes());
         UploadId upload = UploadRows.uploadId(from.rowKey());
         try (Rows<StoredPart> parts = reader.scanPrefix(ContentRows.PARTS, ContentRows.assembly(upload))) {
             for (parts.seek(ContentRows.part(upload, from.part())); next == null && parts.valid(); parts.next()) {
@@ -219,7 +236,7 @@ public final class RunWalk {
     }
 
     private void endRow(RunPosition at) {
-        if (onlyPlaintext && next == null) {
+        if (onlyPlaintext && next == null && !isSettled) {
             unencrypted.add(at.encode());
         }
     }
@@ -274,8 +291,10 @@ public final class RunWalk {
             return;
         }
         boolean isPlaintext = tracksPlaintext && run.seal().isNone();
+        boolean isExposed = withExposed && ExposedRows.isExposed(reader, run.seal());
+        isSettled &= !isExposed;
         if (onlyPlaintext
-                && (!isPlaintext
+                && (!(isPlaintext || isExposed)
                         || (run instanceof StoredRun.InExtent(ExtentSlice slice)
                                 && slice.volume().isTier()))) {
             return;
@@ -285,12 +304,13 @@ public final class RunWalk {
         long liveBytes = 0;
         if (stored instanceof DataRun.ExtentRun(ExtentSlice slice)) {
             extentBytes += slice.extentLength();
-            successor = RewriteRows.successor(reader, slice);
+            successor = isExposed ? rekeyed(slice) : RewriteRows.successor(reader, slice);
             StoredExtent pack = slice.packing() == null ? null : RunMoves.inUse(reader, slice);
             liveBytes = pack == null ? 0 : pack.liveBytes();
         } else {
             inlineBytes += stored.length();
         }
+        inlineBytes += isExposed ? context.length() : 0;
         found.add(new FoundRun(
                 at.encode(),
                 at.key(),
@@ -301,6 +321,13 @@ public final class RunWalk {
                 sequence,
                 storageClass,
                 lock,
-                isPlaintext));
+                isPlaintext,
+                isExposed ? new FoundRun.Exposed(run.seal(), context) : null));
+    }
+
+    /** A later renewal or rewrap may have outdated the seal of the copy. */
+    private @Nullable ExtentSlice rekeyed(ExtentSlice slice) {
+        ExtentSlice copy = RewriteRows.rekeyed(reader, slice);
+        return copy != null && SealFences.admits(reader, copy.seal()) ? copy : null;
     }
 }

@@ -21,6 +21,7 @@ import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.ExposedRows;
 import io.coffer.metaserver.state.content.PlaintextRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
@@ -108,6 +109,7 @@ public final class UploadRules {
                 && part.content().runs().stream().anyMatch(run -> run.seal().isNone())) {
             PlaintextRows.noteContent(tx, stamp, scope.bucket(), c.key(), content);
         }
+        ExposedRows.noteContent(tx, stamp, scope.bucket(), c.key(), content);
         tx.put(ContentRows.PARTS, row, part);
         long bytes = c.size();
         if (replaced != null) {

@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin.secrets;
 import io.coffer.deploy.cli.admin.attack.KeyReplacement;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -68,6 +70,21 @@ public final class SecretsCommand extends Noun {
         try (AdminClient client = admin.client()) {
             return new KeyReplacement(admin, client).run(dryRun, yes);
         }
+    }
+
+    @Command(
+            name = "reencrypt",
+            description =
+                    "Encrypt the objects from before the last renewal again, under new data keys. The job 'encryption' does it in the background.")
+    int reencrypt(
+            @Option(names = "--status", description = "Only show the progress.") boolean status,
+            @Mixin Confirmation confirmation)
+            throws AdminFailure {
+        if (status) {
+            return new ReencryptionCalls(admin).status();
+        }
+        confirmation.ask(admin, ReencryptionCalls.QUESTION);
+        return new ReencryptionCalls(admin).start();
     }
 
     @Command(

@@ -7,6 +7,7 @@ import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalStep;
 import io.coffer.deploy.cli.admin.AdminCommandFixture;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.gateway.api.admin.renewal.ReencryptionRoutes.ListedReencryption;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PlannedHost;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PreparedRenewal;
@@ -17,6 +18,7 @@ import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
 import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.ExposedKind;
 import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.Exposure;
 import io.coffer.gateway.feature.exposure.SecretKind;
+import io.coffer.gateway.feature.health.secrecy.ReencryptionStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -294,6 +296,21 @@ final class SecretsCommandTest extends AdminCommandFixture {
         assertThat(run("status")).isZero();
 
         assertThat(out.toString()).containsOnlyOnce("renewal").containsPattern("renewal +step 2 of 9: go on");
+    }
+
+    @Test
+    void reencryptStartsTheWorkUnlessOnlyTheStatusIsWanted() {
+        String state = json(
+                new ListedReencryption("half is done", ReencryptionStatus.State.RUNNING, 1, 2, 0, "a key is disabled"));
+        answers.put("GET /v1/secrets/reencrypt", state);
+        answers.put("POST /v1/secrets/reencrypt", state);
+
+        assertThat(run("secrets", "reencrypt", "--status")).isZero();
+        assertThat(out.toString()).contains("half is done", "Problem: a key is disabled");
+        assertThat(requests).allMatch(request -> request.startsWith("GET "));
+
+        assertThat(run("secrets", "reencrypt", "--yes")).isZero();
+        assertThat(requests).anyMatch(request -> request.startsWith("POST /v1/secrets/reencrypt"));
     }
 
     @Test

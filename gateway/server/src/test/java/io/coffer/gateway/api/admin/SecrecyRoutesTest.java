@@ -62,6 +62,7 @@ final class SecrecyRoutesTest extends AdminFixture {
             masterKeys,
             Wiring.find(gateway, Tiers.class).classes(),
             Wiring.find(gateway, Rewrites.class)::encryptionProgress,
+            Wiring.find(gateway, Rewrites.class).reencryption()::progress,
             this::report,
             _ -> Map.of(),
             clock));

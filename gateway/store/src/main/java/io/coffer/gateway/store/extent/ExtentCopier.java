@@ -48,7 +48,7 @@ public final class ExtentCopier {
 
         /** Returns the next bytes of the copy, which are valid until the next call; null if it needs more of the source. */
         @Nullable
-        ByteBuffer next(ByteBuffer source);
+        ByteBuffer next(ByteBuffer source) throws ChunkException;
 
         /** Returns the last bytes of the copy, after the end of the source. */
         ByteBuffer last();
@@ -176,6 +176,7 @@ public final class ExtentCopier {
     public static boolean mayHaveTaken(RefusedException e) {
         return e.refusal() != Refusal.SOURCE_CHANGED
                 && e.refusal() != Refusal.EXTENT_TOO_OLD
+                && e.refusal() != Refusal.SEAL_TOO_OLD
                 && e.refusal() != Refusal.NO_SUCH_VOLUME;
     }
 

@@ -281,8 +281,20 @@ public final class KeyStore {
      * @param encryption null for plaintext, whose runs may have been sealed under the store's own keys by now
      */
     public DataKeys opening(@Nullable Encryption encryption) {
-        String context = encryption == null ? "" : encryption.context();
+        return inContext(encryption == null ? "" : encryption.context());
+    }
+
+    /** The keys that open the seals of an encryption context. */
+    public DataKeys inContext(String context) {
         return new DataKeys(name -> wrapping(name, context));
+    }
+
+    /** Returns the encryptor for a new body under a key as it was at most a second ago. KMS.NotFoundException, KMS.DisabledException. */
+    public BodySealer sealer(UUID id, String context) throws RequestException {
+        Optional<MasterKey> known = document.recall().stream()
+                .filter(key -> key.id().equals(id) && key.enabled())
+                .findFirst();
+        return wrapping(known.isPresent() ? known.get() : find(id), context).sealer(random, null);
     }
 
     /** Returns the encryptor for a new body under the key of SSE-S3. */
@@ -306,7 +318,11 @@ public final class KeyStore {
 
     private WrappingKey unwrap(MasterKey key, MasterKey.Version version, String context) throws RequestException {
         DataSeal.Wrapper name = new DataSeal.Wrapper(key.id(), version.number());
-        return new WrappingKey(name, open.get(name, () -> underRoot.unwrap(key.id(), version)), context);
+        return new WrappingKey(
+                name,
+                open.get(name, () -> underRoot.unwrap(key.id(), version)),
+                context,
+                key.renewed().from());
     }
 
     // Changes

@@ -50,11 +50,11 @@ public final class BodySealer {
             byte[] again = now.wrap(key, random);
             return switch (payload) {
                 case Payload.Inline(ByteBuffer bytes, Seal seal) ->
-                    new Payload.Inline(bytes, renewed(seal, now.name(), again));
+                    new Payload.Inline(bytes, renewed(seal, now, again));
                 case Payload.Extents(List<ExtentSlice> slices) -> {
                     List<ExtentSlice> all = new ArrayList<>(slices.size());
                     for (ExtentSlice slice : slices) {
-                        all.add(slice.withSeal(renewed(slice.seal(), now.name(), again)));
+                        all.add(slice.withSeal(renewed(slice.seal(), now, again)));
                     }
                     yield new Payload.Extents(all);
                 }
@@ -65,10 +65,8 @@ public final class BodySealer {
         }
     }
 
-    private static Seal renewed(Seal seal, DataSeal.Wrapper wrapper, byte[] wrapped) throws GeneralSecurityException {
-        return seal.isNone()
-                ? seal
-                : new DataSeal(wrapper, wrapped, DataSeal.of(seal).run()).toSeal();
+    private static Seal renewed(Seal seal, WrappingKey now, byte[] wrapped) throws GeneralSecurityException {
+        return seal.isNone() ? seal : DataSeal.of(seal).rewrapped(now, wrapped);
     }
 
     public boolean hasCustomersKey() {

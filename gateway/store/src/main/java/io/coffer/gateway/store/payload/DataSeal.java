@@ -21,6 +21,9 @@ public final class DataSeal {
 
     private final int run;
 
+    /** See {@link Seal#hasExposedKey}. */
+    private final boolean exposed;
+
     /**
      * A key that wraps.
      *
@@ -39,6 +42,11 @@ public final class DataSeal {
     }
 
     DataSeal(Wrapper wrapper, byte[] wrapped, int run) {
+        this(wrapper, wrapped, run, false);
+    }
+
+    private DataSeal(Wrapper wrapper, byte[] wrapped, int run, boolean exposed) {
+        this.exposed = exposed;
         this.wrapper = wrapper;
         this.wrapped = wrapped;
         this.run = run;
@@ -53,14 +61,20 @@ public final class DataSeal {
         if (in.remaining() != BYTES || in.get() != VERSION) {
             throw new GeneralSecurityException("not a seal of a known version");
         }
-        boolean customer = in.get() != 0;
+        byte kind = in.get();
+        boolean customer = kind != 0 && kind != Seal.EXPOSED;
         Wrapper wrapper = new Wrapper(new UUID(in.getLong(), in.getLong()), in.getInt());
         if (customer != wrapper.isCustomer()) {
             throw new GeneralSecurityException("a seal that names a key and none");
         }
         byte[] wrapped = new byte[DataKey.WRAPPED_BYTES];
         in.get(wrapped);
-        return new DataSeal(wrapper, wrapped, in.getInt());
+        return new DataSeal(wrapper, wrapped, in.getInt(), kind == Seal.EXPOSED);
+    }
+
+    /** The seal of the same run under a later version of its key. It remembers that the data key is older than a renewal. */
+    Seal rewrapped(WrappingKey newest, byte[] again) {
+        return new DataSeal(newest.name(), again, run, exposed || newest.isRenewedSince(wrapper)).toSeal();
     }
 
     static byte[] bytesOf(Seal seal) {
@@ -79,7 +93,7 @@ public final class DataSeal {
         }
         ByteBuffer out = ByteBuffer.allocate(BYTES)
                 .put(VERSION)
-                .put((byte) (wrapper.isCustomer() ? 1 : 0))
+                .put(wrapper.isCustomer() ? 1 : exposed ? Seal.EXPOSED : 0)
                 .putLong(wrapper.id().getMostSignificantBits())
                 .putLong(wrapper.id().getLeastSignificantBits())
                 .putInt(wrapper.version())

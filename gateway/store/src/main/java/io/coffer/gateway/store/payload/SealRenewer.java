@@ -41,6 +41,6 @@ public final class SealRenewer {
             lastWrapped = newest.wrap(keys.open(seal), random);
             last = seal;
         }
-        return new DataSeal(newest.name(), lastWrapped, seal.run()).toSeal();
+        return seal.rewrapped(newest, lastWrapped);
     }
 }

@@ -12,16 +12,23 @@ public final class WrappingKey {
     private final DataSeal.Wrapper name;
     private final byte[] bytes;
     private final byte[] context;
+    private final int renewedFrom;
 
     /**
      * @param bytes {@link DataKey#BYTES} of them; kept, not copied
      * @param context the encryption context, which must be told again to unwrap; empty for none
      */
     public WrappingKey(DataSeal.Wrapper name, byte[] bytes, String context) {
+        this(name, bytes, context, 0);
+    }
+
+    /** @param renewedFrom the first version of its master key since the last renewal; 0 if there was none */
+    public WrappingKey(DataSeal.Wrapper name, byte[] bytes, String context, int renewedFrom) {
         if (bytes.length != DataKey.BYTES) {
             throw new IllegalArgumentException("a wrapping key has " + DataKey.BYTES + " bytes");
         }
         this.name = name;
+        this.renewedFrom = renewedFrom;
         this.bytes = bytes;
         this.context = context.getBytes(StandardCharsets.UTF_8);
     }
@@ -61,6 +68,11 @@ public final class WrappingKey {
     /** A key for another purpose, which reveals nothing about this one. */
     public Sealer derive(String purpose, SecureRandom random) {
         return new Sealer(bytes, random).subkey(purpose);
+    }
+
+    /** Whether a renewal lies between this version and the given one. */
+    boolean isRenewedSince(DataSeal.Wrapper earlier) {
+        return earlier.version() < renewedFrom;
     }
 
     public DataSeal.Wrapper name() {

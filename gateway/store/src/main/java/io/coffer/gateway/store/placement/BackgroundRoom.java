@@ -28,6 +28,8 @@ public final class BackgroundRoom {
     /** Work that takes room leaves this part of each disk to the writes of clients. */
     private static final int FRACTION_FOR_CLIENTS = 10;
 
+    private static final int FRACTION_BEFORE_SHORTAGE = 8;
+
     private final InstantSource clock;
 
     /** The free bytes by policy and kind of work, for one revision of the map. */
@@ -46,6 +48,9 @@ public final class BackgroundRoom {
     public enum Work {
         /** It takes more room than it frees. */
         GROWING,
+
+        /** The last backup needs the bytes that it replaces. It stops early, because a shortage of space would give those up. */
+        REKEYING,
 
         /** It frees more than it takes, so it continues until the disks are nearly full. */
         SAVING;
@@ -76,7 +81,11 @@ public final class BackgroundRoom {
         }
 
         private long leaves(Disk disk) {
-            return this == GROWING ? disk.totalBytes() / FRACTION_FOR_CLIENTS : disk.nearlyFullBytes();
+            return switch (this) {
+                case GROWING -> disk.totalBytes() / FRACTION_FOR_CLIENTS;
+                case REKEYING -> disk.totalBytes() / FRACTION_BEFORE_SHORTAGE;
+                case SAVING -> disk.nearlyFullBytes();
+            };
         }
     }
 

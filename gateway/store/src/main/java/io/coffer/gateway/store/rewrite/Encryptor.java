@@ -40,7 +40,8 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the objects that earlier releases stored in plaintext. It carries out this gateway's share of the {@link PlaintextWalk}s that the bucket
+ * Encrypts the objects that earlier releases stored in plaintext, and on request those with exposed data keys ({@link Reencryption}).
+ * It carries out this gateway's share of the {@link PlaintextWalk}s that the bucket
  * groups have queued, a page in each step. The groups check the result and store the progress, so any gateway can continue. Used by one thread.
  */
 public final class Encryptor implements Step {
@@ -58,8 +59,11 @@ public final class Encryptor implements Step {
     private final WorkAssignment.Source share;
     private final GroupRounds rounds;
 
-    /** The groups that have always encrypted. They are not asked again. */
+    /** The groups that have always encrypted. They are not asked again until exposed runs are wanted. */
     private final Set<GroupId> exempt = new HashSet<>();
+
+    /** The renewal that the groups should work for in this round; 0 for none. */
+    private long renewalMillis;
 
     /** Whether a walk of this round has met a problem. */
     private boolean hasProblem;
@@ -101,15 +105,21 @@ public final class Encryptor implements Step {
 
     private List<GroupId> beginRound() throws RequestException {
         hasProblem = false;
-        return rewrites.keys.converted().isUsable()
-                ? rewrites.bucketGroups().stream()
-                        .filter(group -> !exempt.contains(group))
-                        .toList()
-                : List.of();
+        if (!rewrites.keys.converted().isUsable()) {
+            return List.of();
+        }
+        renewalMillis = rewrites.reencryption().requested();
+        return rewrites.bucketGroups().stream()
+                .filter(group -> renewalMillis != 0 || !exempt.contains(group))
+                .toList();
     }
 
     private void list(GroupId group, @Nullable PlaintextWalk after) throws RefusedException, RequestException {
         PlaintextWalks page = metadata.query(group, new PlaintextQuery.ListPlaintextWalks(after, WALKS_PER_PAGE));
+        if (after == null && renewalMillis != 0 && page.renewalMillis() != renewalMillis) {
+            rewrites.reencryption().begin(group, renewalMillis);
+            page = metadata.query(group, new PlaintextQuery.ListPlaintextWalks(null, WALKS_PER_PAGE));
+        }
         if (page.neverAny()) {
             exempt.add(group);
         }
@@ -179,12 +189,16 @@ public final class Encryptor implements Step {
             throws JobException, RefusedException, RequestException {
         GroupId group = partition.group();
         PartitionRef ref = MetadataService.ref(bucket, partition);
-        FoundPlaintext found =
-                metadata.query(group, new PlaintextQuery.FindPlaintext(ref, walk.key(), walk.position()));
-        Map<Boolean, List<FoundRun>> byPlace = found.page().runs().stream()
-                .collect(Collectors.partitioningBy(run -> run.stored() instanceof DataRun.InlineRun));
-        encryptInline(group, ref, byPlace.getOrDefault(true, List.of()));
-        String failure = encryptExtents(bucket, partition, byPlace.getOrDefault(false, List.of()));
+        PlaintextQuery.FindPlaintext query = new PlaintextQuery.FindPlaintext(ref, walk.key(), walk.position());
+        FoundPlaintext found = metadata.query(group, query);
+        String failure = encrypt(bucket, partition, found.page().runs());
+        // Plaintext has got derived seals, which are exposed. A second look spares each of these keys its own walk.
+        if (renewalMillis != 0
+                && failure.isEmpty()
+                && found.page().runs().stream().anyMatch(FoundRun::plaintext)) {
+            found = metadata.query(group, query);
+            failure = encrypt(bucket, partition, found.page().runs());
+        }
         // The group queues the keys that still have plaintext, so the walk can go on.
         for (List<ByteBuffer> rows : batches(found.rows())) {
             metadata.submit(group, new PlaintextCommand.ConfirmEncryption(ref, rows));
@@ -208,22 +222,38 @@ public final class Encryptor implements Step {
         }
     }
 
-    private void encryptInline(GroupId group, PartitionRef ref, List<FoundRun> runs)
+    /** Returns the reason why some of the runs have stayed as they are; empty if there is none. */
+    private String encrypt(Bucket bucket, Partition partition, List<FoundRun> runs)
             throws JobException, RefusedException, RequestException {
+        Map<Boolean, List<FoundRun>> byPlace =
+                runs.stream().collect(Collectors.partitioningBy(run -> run.stored() instanceof DataRun.InlineRun));
+        String inline = encryptInline(
+                partition.group(), MetadataService.ref(bucket, partition), byPlace.getOrDefault(true, List.of()));
+        String inExtents = encryptExtents(bucket, partition, byPlace.getOrDefault(false, List.of()));
+        return inExtents.isEmpty() ? inline : inExtents;
+    }
+
+    private String encryptInline(GroupId group, PartitionRef ref, List<FoundRun> runs)
+            throws RefusedException, RequestException {
+        String failure = "";
         for (List<FoundRun> some : batches(runs)) {
             List<PlaintextCommand.SealedInline> sealed = new ArrayList<>();
             for (FoundRun run : some) {
                 try {
-                    sealed.add(RunSealing.ofInline(rewrites.keys, run));
+                    FoundRun.Exposed exposed = run.exposed();
+                    sealed.add(
+                            exposed == null
+                                    ? RunSealing.ofInline(rewrites.keys, run)
+                                    : RunRekeying.ofInline(rewrites.keys, run, exposed));
                 } catch (ChunkException e) {
-                    throw new JobException("'" + run.key() + "' could not be encrypted: " + e.getMessage());
+                    failure = "'" + run.key() + "' could not be encrypted: " + e.getMessage();
                 }
             }
             metadata.submit(group, new PlaintextCommand.EncryptInline(ref, sealed));
         }
+        return failure;
     }
 
-    /** Returns the reason why some of the runs have stayed as they are; empty if there is none. */
     private String encryptExtents(Bucket bucket, Partition partition, List<FoundRun> runs)
             throws JobException, RefusedException, RequestException {
         RunRewriter.Result result = RunRewriter.Result.NOTHING;

@@ -86,6 +86,7 @@ public final class Rewrites implements Measured {
     /** The keys that a {@link ClassMover} is working on, without sequences, so that the other one does not fetch the same bytes. */
     final Set<Revisit> moving = ConcurrentHashMap.newKeySet();
 
+    private final Reencryption reencryption;
     private final ClusterMapCache maps;
     private final ObjectWriter writer;
     private final LockSettings locks;
@@ -116,6 +117,7 @@ public final class Rewrites implements Measured {
         this.tiers = tiers;
         this.keys = keys;
         this.locks = locks;
+        this.reencryption = new Reencryption(metadata, maps, keys);
         this.copier = writer.extentCopier();
         this.rewriter = new RunRewriter(metadata, copier, writer, keys, workers);
         metrics.gauge("coffer.conversion.buckets", "Buckets whose conversion is not finished", unfinished::get);
@@ -179,6 +181,10 @@ public final class Rewrites implements Measured {
 
     public Converter conversion(WorkAssignment.Source share) {
         return new Converter(this, share);
+    }
+
+    public Reencryption reencryption() {
+        return reencryption;
     }
 
     public Encryptor encryption(WorkAssignment.Source share) {

@@ -19,8 +19,10 @@ import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.tier.OwnedTier;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +101,7 @@ final class RunRewriter {
     }
 
     /**
-     * Moves plaintext in extents to encrypted copies. Runs that have another layout than the target's keep theirs if they can, because it may
+     * Moves plaintext and exposed runs in extents to newly encrypted copies. Runs that have another layout than the target's keep theirs if they can, because it may
      * protect them better.
      *
      * @throws JobException if no volume takes the bytes now
@@ -116,6 +118,21 @@ final class RunRewriter {
         RewriteBatch inKind = new RewriteBatch(metadata, workers, target);
         new VolumeRewrite(this, copier, inKind, true).planInKind(RunSource.of(others));
         return new Result(fitting.bytes(), fitting.failed(), fitting.problem(), List.of()).and(inKind.run());
+    }
+
+    RunRekeying rekeying(ExtentSlice stored, FoundRun.Exposed exposed) throws ChunkException, RequestException {
+        return RunRekeying.ofExtent(keys, copier, stored, exposed);
+    }
+
+    /** Whether the readers of an exposed run could use the copy of another run. After a restore, the metadata may name a copy that is gone. */
+    boolean isReadable(FoundRun.Exposed exposed, ExtentSlice copy) {
+        try {
+            var _ = keys.inContext(exposed.context()).open(DataSeal.of(copy.seal()));
+            copier.check(copy.stored());
+            return true;
+        } catch (ChunkException | GeneralSecurityException | RequestException e) {
+            return false;
+        }
     }
 
     RunSealing sealing(ExtentSlice plain) throws RequestException {

@@ -37,13 +37,14 @@ final class RunSealing implements ExtentCopier.Recoding {
     private long verified;
 
     /** @param seal the seal that the run will have */
-    private RunSealing(KeyStore keys, BodySealer.Run run, Seal seal, long plainLength) throws RequestException {
+    private RunSealing(KeyStore keys, BodySealer.Run run, Seal seal, String context, long plainLength)
+            throws RequestException {
         this.plainLength = plainLength;
         this.run = run;
         this.collected = ByteBuffer.allocate((int) Math.min(length(), SealedLayout.BLOCK_BYTES));
         try {
             DataSeal decoded = DataSeal.of(seal);
-            this.opener = new RunOpener(keys.opening(null).open(decoded), decoded, plainLength);
+            this.opener = new RunOpener(keys.inContext(context).open(decoded), decoded, plainLength);
         } catch (GeneralSecurityException e) {
             throw new RequestException(RequestError.INTERNAL_ERROR)
                     .because("a new data key does not open: " + e.getMessage());
@@ -57,23 +58,38 @@ final class RunSealing implements ExtentCopier.Recoding {
                 keys,
                 keys.converted().sealer(plain.origin(), length).run(length),
                 Seal.derived(plain.origin(), length),
+                "",
                 length);
+    }
+
+    /** For the only run of a new body. */
+    static RunSealing of(KeyStore keys, BodySealer sealer, String context, long length) throws RequestException {
+        BodySealer.Run run = sealer.run(length);
+        return new RunSealing(keys, run, run.seal(), context, length);
     }
 
     /** Encrypts an inline run under its own data key. */
     static PlaintextCommand.SealedInline ofInline(KeyStore keys, FoundRun found)
             throws ChunkException, RequestException {
         ByteBuffer plain = ((DataRun.InlineRun) found.stored()).bytes().duplicate();
-        BodySealer.Run run = keys.storeSealer().run(plain.remaining());
-        RunSealing sealing = new RunSealing(keys, run, run.seal(), plain.remaining());
-        ByteBuffer sealed = ByteBuffer.allocate((int) sealing.length());
-        for (ByteBuffer block = sealing.next(plain); block != null; block = sealing.next(plain)) {
+        RunSealing sealing = of(keys, keys.storeSealer(), "", plain.remaining());
+        return new PlaintextCommand.SealedInline(
+                found.position(), RunReplacement.fingerprint(found.stored()), inMemory(sealing, plain), sealing.seal());
+    }
+
+    /** Returns the verified copy of a whole source. */
+    static ByteBuffer inMemory(ExtentCopier.Recoding recoding, ByteBuffer source) throws ChunkException {
+        ByteBuffer sealed = ByteBuffer.allocate((int) recoding.length());
+        for (ByteBuffer block = recoding.next(source); block != null; block = recoding.next(source)) {
             sealed.put(block);
         }
-        sealed.put(sealing.last()).flip();
-        sealing.verify(sealed.duplicate());
-        return new PlaintextCommand.SealedInline(
-                found.position(), RunReplacement.fingerprint(found.stored()), sealed, run.seal());
+        sealed.put(recoding.last()).flip();
+        recoding.verify(sealed.duplicate());
+        return sealed;
+    }
+
+    Seal seal() {
+        return run.seal();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.rewrite;
 
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -13,14 +14,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Stored bytes, and the runs that lie in them. */
 record RunSource(List<FoundRun> runs) {
-    /** Groups runs by the bytes that they lie in. */
+    /** Groups runs by the bytes that they lie in. Exposed runs share a copy only within one encryption context. */
     static Collection<RunSource> of(List<FoundRun> runs) {
-        Map<ByteBuffer, RunSource> sources = new LinkedHashMap<>();
+        Map<Map.Entry<ByteBuffer, String>, RunSource> sources = new LinkedHashMap<>();
         runs.forEach(run -> sources.computeIfAbsent(
-                        RunReplacement.fingerprint(run.stored()), any -> new RunSource(new ArrayList<>()))
+                        Map.entry(
+                                RunReplacement.fingerprint(run.stored()),
+                                run.exposed() == null ? "" : run.exposed().context()),
+                        any -> new RunSource(new ArrayList<>()))
                 .runs()
                 .add(run));
         return sources.values();
@@ -33,6 +38,11 @@ record RunSource(List<FoundRun> runs) {
     /** Whether the copy is the encrypted form of an extent with plaintext. */
     boolean encrypts() {
         return runs.getFirst().plaintext() && stored() instanceof DataRun.ExtentRun;
+    }
+
+    /** Null unless the copy gets a new data key. */
+    FoundRun.@Nullable Exposed exposed() {
+        return runs.getFirst().exposed();
     }
 
     /** The length of the copy. */
@@ -57,7 +67,12 @@ record RunSource(List<FoundRun> runs) {
     List<RunReplacement> replacements(ExtentSlice successor, boolean takesLocked) {
         ByteBuffer fingerprint = RunReplacement.fingerprint(stored());
         return runs.stream()
-                .map(run -> new RunReplacement(run.position(), fingerprint, successor, takesLocked && run.isLocked()))
+                .map(run -> new RunReplacement(
+                        run.position(),
+                        fingerprint,
+                        successor,
+                        takesLocked && run.isLocked(),
+                        run.exposed() == null ? Seal.NONE : run.exposed().seal()))
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import io.coffer.common.erasure.PackIndex;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.job.JobException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Packing;
@@ -97,9 +98,11 @@ final class VolumeRewrite {
 
     /** Plaintext that is to be encrypted does not follow a copy that is not. */
     private boolean mayFollow(RunSource source, ExtentSlice successor) {
+        FoundRun.Exposed exposed = source.exposed();
         return successor.extentLength() == source.length()
                 && layout.isHealthy(successor)
-                && (!source.isLocked() || target.guard().allows(source.stored(), successor.volume()));
+                && (!source.isLocked() || target.guard().allows(source.stored(), successor.volume()))
+                && (exposed == null || rewriter.isReadable(exposed, successor));
     }
 
     private void planAlone(RunSource source) {
@@ -162,7 +165,28 @@ final class VolumeRewrite {
     private void writeAlone(RunSource source, DataRun from, VolumeKind kind, Predicate<Volume> isSafe)
             throws JobException, RefusedException, RequestException {
         try (RunRewriter.Place place = place(List.of(source), kind, isSafe, source.length())) {
-            writeAlone(source, from, place.volume(), isSafe.test(place.volume()));
+            FoundRun.Exposed exposed = source.exposed();
+            if (exposed == null) {
+                writeAlone(source, from, place.volume(), isSafe.test(place.volume()));
+            } else {
+                rekeyAlone(source, exposed, place.volume(), isSafe.test(place.volume()));
+            }
+        }
+    }
+
+    /** The copy has a new origin, so that no restore takes it for the former bytes. */
+    private void rekeyAlone(RunSource source, FoundRun.Exposed exposed, Volume volume, boolean isSafe)
+            throws RefusedException, RequestException {
+        ExtentSlice slice = ((DataRun.ExtentRun) source.stored()).slice();
+        ExtentId id = copier.newId();
+        try {
+            RunRekeying rekeying = rewriter.rekeying(slice, exposed);
+            List<RunReplacement> replacements = source.replacements(
+                    batch.successor(source, id, volume.id(), null).withSeal(rekeying.seal()), isSafe);
+            boolean taken = copier.copy(slice, rekeying, volume, id, () -> batch.commit(replacements));
+            batch.finish(taken, source.length(), replacements);
+        } catch (ChunkException e) {
+            batch.fail(source, e);
         }
     }
 
@@ -213,10 +237,11 @@ final class VolumeRewrite {
             RunSource source = sources.get(i);
             int start = pack.starts().get(i);
             try {
-                long origin = read(source, content.slice(start, source.length()));
-                entries.add(new PackIndex.Entry(origin, start, source.length()));
+                Copy copy = read(source, content.slice(start, source.length()));
+                entries.add(new PackIndex.Entry(copy.origin(), start, source.length()));
                 List<RunReplacement> all = source.replacements(
-                        batch.successor(source, id, volume.id(), new Packing(pack.length(), start, origin)),
+                        batch.successor(source, id, volume.id(), new Packing(pack.length(), start, copy.origin()))
+                                .withSeal(copy.seal()),
                         isSafe(source, volume));
                 replacements.add(all.getFirst());
                 further.addAll(all.subList(1, all.size()));
@@ -237,8 +262,22 @@ final class VolumeRewrite {
         }
     }
 
+    /** @param seal none unless the bytes have a new data key */
+    private record Copy(long origin, Seal seal) {}
+
+    private Copy read(RunSource source, ByteBuffer into) throws ChunkException, RefusedException, RequestException {
+        FoundRun.Exposed exposed = source.exposed();
+        if (exposed == null) {
+            return new Copy(readSame(source, into), Seal.NONE);
+        }
+        ExtentSlice slice = ((DataRun.ExtentRun) source.stored()).slice();
+        RunRekeying rekeying = rewriter.rekeying(slice, exposed);
+        copier.read(slice, rekeying, into);
+        return new Copy(copier.newId().low(), rekeying.seal());
+    }
+
     /** Returns the origin of the bytes. */
-    private long read(RunSource source, ByteBuffer into) throws ChunkException, RefusedException, RequestException {
+    private long readSame(RunSource source, ByteBuffer into) throws ChunkException, RefusedException, RequestException {
         return switch (source.stored()) {
             case DataRun.ExtentRun(ExtentSlice slice) -> {
                 ExtentSlice nearest = rewriter.nearest(target.partition().group(), source, slice);
@@ -258,6 +297,9 @@ final class VolumeRewrite {
 
     private RunRewriter.Place place(List<RunSource> sources, VolumeKind kind, Predicate<Volume> isSuitable, long bytes)
             throws JobException, RequestException {
+        if (sources.stream().anyMatch(source -> source.exposed() != null)) {
+            return rewriter.place(layout, kind, isSuitable, BackgroundRoom.Work.REKEYING, bytes);
+        }
         boolean grows = savesNothing
                 || sources.stream()
                         .flatMap(source -> source.runs().stream())

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Clients write, share, move and delete plaintext between any two calls of the job. No version claims an encryption that it lacks, and no plaintext is left
  * whenever the job says that it is done.
  */
-class EncryptorSeededTest extends PlaintextFixture {
+class EncryptorSeededTest extends ReencryptionFixture {
     private static final List<String> KEYS = List.of("a", "b", "c", "d");
     private static final int WRITES = 60;
 
@@ -43,6 +43,38 @@ class EncryptorSeededTest extends PlaintextFixture {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void noWriteEscapesTheJob(long seed) throws Exception {
+        begin(seed);
+        group.upgraded();
+        convertAll();
+        assertAllRead();
+    }
+
+    /** The renewal comes while the conversion is under way, so there are plaintext, derived seals and wrapped data keys. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void noWriteKeepsADataKeyFromBeforeARenewal(long seed) throws Exception {
+        begin(seed);
+        group.upgraded();
+        encryption = Encryption.STORE_KEY;
+        while (writes < WRITES / 2) {
+            write();
+            encryptor.run();
+        }
+        renew();
+        assertThat(rewrites.reencryption().request()).isTrue();
+        group.intercept(
+                Interceptor.before(_ -> write()).when(_ -> !isWriting && writes < WRITES && chance.nextInt(4) == 0));
+        for (int steps = 0; !isDone(); steps++) {
+            assertThat(steps).isLessThan(2000);
+            encryptor.run();
+        }
+        group.intercept(Interceptor.NONE);
+        assertThat(plaintext(bucket)).isEmpty();
+        assertThat(exposedRuns()).isZero();
+        assertAllRead();
+    }
+
+    private void begin(long seed) throws Exception {
         chance = new Random(seed * 7919);
         bucket = newBucket("bucket");
         if (seed % 2 == 0) {
@@ -54,8 +86,9 @@ class EncryptorSeededTest extends PlaintextFixture {
         while (writes < WRITES / 3) {
             write();
         }
-        group.upgraded();
+    }
 
+    private void convertAll() throws Exception {
         while (writes < WRITES) {
             write();
             int until = Math.min(WRITES, writes + chance.nextInt(6));
@@ -74,7 +107,9 @@ class EncryptorSeededTest extends PlaintextFixture {
                     .allMatch(found -> Encryption.STORE_KEY.equals(
                             found.version().attributes().encryption()));
         }
+    }
 
+    private void assertAllRead() throws Exception {
         reclaim();
         for (String key : KEYS) {
             for (Version version : versions.get(key)) {
@@ -121,7 +156,12 @@ class EncryptorSeededTest extends PlaintextFixture {
             }
             case 3 -> {
                 if (hasSource) {
+                    // A copy has the encryption of its source.
+                    Encryption usual = encryption;
+                    encryption =
+                            usual == null ? null : head(source).attributes().encryption();
                     share(bucket, source, bucket, key);
+                    encryption = usual;
                     add(key, current(source));
                 }
             }

@@ -84,6 +84,11 @@ abstract class RewriteFixture extends CompressionFixture {
         return group.bucket(name);
     }
 
+    /** The attributes of new objects and uploads. */
+    ObjectAttributes attributes() {
+        return ObjectAttributes.EMPTY;
+    }
+
     static PartitionRef ref(Bucket bucket) {
         return MetadataService.ref(bucket, bucket.partitions().getFirst());
     }
@@ -110,7 +115,7 @@ abstract class RewriteFixture extends CompressionFixture {
                         ETAG,
                         size,
                         null,
-                        ObjectAttributes.EMPTY,
+                        attributes(),
                         payload,
                         WriteCondition.NONE,
                         bucket.versioning()));
@@ -133,7 +138,7 @@ abstract class RewriteFixture extends CompressionFixture {
                         length,
                         List.of(),
                         false,
-                        ObjectAttributes.EMPTY,
+                        attributes(),
                         stored(bucket, bytes, null, false),
                         WriteCondition.NONE,
                         bucket.versioning(),
@@ -151,7 +156,7 @@ abstract class RewriteFixture extends CompressionFixture {
                         Stream.of(sources)
                                 .map(source -> new ComposeSource(source, VersionSelector.LATEST, ""))
                                 .toList(),
-                        ObjectAttributes.EMPTY,
+                        attributes(),
                         WriteCondition.NONE,
                         bucket.versioning()));
     }
@@ -159,9 +164,7 @@ abstract class RewriteFixture extends CompressionFixture {
     /** Begins an upload, and gives it one part. */
     UploadId upload(Bucket bucket, String key, byte[] part) throws Exception {
         UploadId id = UploadId.create(System.currentTimeMillis(), random);
-        group.tell(
-                GROUP,
-                new UploadCommand.CreateUpload(ref(bucket), key, id, OWNER, OWNER, ObjectAttributes.EMPTY, null, null));
+        group.tell(GROUP, new UploadCommand.CreateUpload(ref(bucket), key, id, OWNER, OWNER, attributes(), null, null));
         group.tell(
                 GROUP,
                 new UploadCommand.PutPart(

@@ -59,6 +59,16 @@ class EncryptedDataFormatTest {
     }
 
     @Test
+    void aRewrapAcrossARenewalMarksTheSeal() throws Exception {
+        String context = "{\"a\":\"b\"}";
+        WrappingKey renewed = new WrappingKey(new DataSeal.Wrapper(new UUID(0x0102, 0x0304), 8), MASTER, context, 8);
+        Seal seal = new SealRenewer(new DataKeys(name -> key(name, context)), renewed, new Counting())
+                .renew(new Seal(ByteBuffer.wrap(HEX.parseHex(SEAL))));
+        assertThat(hex(seal)).startsWith("01" + "02" + "0000000000000102" + "0000000000000304" + "00000008");
+        assertThat(seal.wrapper()).isEqualTo(new Seal.Wrapper(new UUID(0x0102, 0x0304), 8));
+    }
+
+    @Test
     void theBytesAreReadAsTheyWere() throws Exception {
         DataSeal seal = DataSeal.of(new Seal(ByteBuffer.wrap(HEX.parseHex(SEAL))));
         assertThat(seal.wrapper()).isEqualTo(new DataSeal.Wrapper(new UUID(0x0102, 0x0304), 7));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param progress null while a bucket group does not answer
  * @param paused whether an operator has paused the encryption of old objects
+ * @param reencryption null while it is unknown
  * @param tiers the bytes of plaintext in remote tiers, by the name of the storage class
  * @param stage the place from which plaintext can still reach a new drive
  * @param goneMillis the time since which it cannot; 0 before that, and in a store that has always encrypted
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record EncryptionStatus(
         @Nullable EncryptionProgress progress,
         boolean paused,
+        @Nullable ReencryptionStatus reencryption,
         Key key,
         SortedMap<String, Long> tiers,
         PlaintextTraces.Stage stage,
@@ -71,6 +73,9 @@ public record EncryptionStatus(
     /** The whole state as one line of clauses. */
     public String summary() {
         List<String> clauses = new ArrayList<>(List.of(objects()));
+        if (reencryption != null && reencryption.state() != ReencryptionStatus.State.NOT_ASKED) {
+            clauses.add(reencryption.summary());
+        }
         tiers.forEach((name, bytes) -> clauses.add(size(bytes) + " of old objects in the tier " + name
                 + " are not encrypted until 'coffer admin tier recall " + name
                 + "' fetches them, which its provider may bill"));

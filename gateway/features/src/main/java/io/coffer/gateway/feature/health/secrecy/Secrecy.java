@@ -14,6 +14,7 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.rewrite.EncryptionProgress;
+import io.coffer.common.metadata.rewrite.ReencryptionProgress;
 import io.coffer.common.metadata.rewrite.TierPlaintext;
 import io.coffer.common.metadata.value.KeyCustody;
 import io.coffer.common.metadata.value.NamedValue;
@@ -60,6 +61,12 @@ public final class Secrecy {
         EncryptionProgress ask() throws RequestException;
     }
 
+    /** Asks the bucket groups how far old objects have got new data keys. */
+    @FunctionalInterface
+    public interface ReencryptionSource {
+        ReencryptionProgress ask() throws RequestException;
+    }
+
     /** Reads the stored serial numbers of the disks on a map. */
     @FunctionalInterface
     public interface Serials {
@@ -72,6 +79,7 @@ public final class Secrecy {
             KeyStore keys,
             ClassCatalog classes,
             ProgressSource progress,
+            ReencryptionSource reencryption,
             Function<NodeId, Optional<DriveReport>> reports,
             Serials serials,
             InstantSource clock) {}
@@ -165,7 +173,8 @@ public final class Secrecy {
         boolean converts = plaintext != null && plaintext.progress().state() == EncryptionProgress.State.RUNNING;
         return new EncryptionStatus(
                 plaintext == null ? null : plaintext.progress(),
-                converts && new JobStore<>(metadata).paused().contains(JobKind.ENCRYPTION.label()),
+                converts && isPaused(),
+                plaintext == null ? null : reencryptionIfKnown(),
                 key(),
                 tiers(plaintext == null ? List.of() : plaintext.progress().inTiers()),
                 plaintext == null ? PlaintextTraces.Stage.OBJECTS : plaintext.stage(),
@@ -176,6 +185,25 @@ public final class Secrecy {
                 keyDrives.stream().sorted().toList(),
                 custody.isShared(),
                 keyDrives.isEmpty() ? "" : keyReason(isSingle, custody, plaintext == null || plaintext.spreads()));
+    }
+
+    /** @throws RequestException ServiceUnavailable if a bucket group does not answer */
+    public ReencryptionStatus reencryption() throws RequestException {
+        ReencryptionProgress progress = parts.reencryption().ask();
+        return new ReencryptionStatus(
+                progress, progress.renewalMillis() != 0 && progress.finishedMillis() == 0 && isPaused());
+    }
+
+    private @Nullable ReencryptionStatus reencryptionIfKnown() {
+        try {
+            return reencryption();
+        } catch (RequestException _) {
+            return null;
+        }
+    }
+
+    private boolean isPaused() throws RequestException {
+        return new JobStore<>(metadata).paused().contains(JobKind.ENCRYPTION.label());
     }
 
     private SortedMap<String, Long> tiers(List<TierPlaintext> found) throws RequestException {
