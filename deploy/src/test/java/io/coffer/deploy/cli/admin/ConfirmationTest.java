@@ -36,6 +36,7 @@ final class ConfirmationTest extends AdminCommandFixture {
             "residency revoke",
             "role revoke-sessions",
             "role trust",
+            "secrets replace-keys",
             "user operator",
             "user revoke-sessions");
 
