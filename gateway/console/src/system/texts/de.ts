@@ -90,6 +90,7 @@ export const de: typeof en = {
     AUTHORITY: "CA des Clusters",
     FORMER_AUTHORITY: "Frühere CA des Clusters",
     ACME: "Per ACME bestellt",
+    INSTALLED: "Für alle Hosts installiert",
   },
   validity: {
     VALID: "Gültig",

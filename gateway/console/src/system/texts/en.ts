@@ -86,6 +86,7 @@ export const en = {
     AUTHORITY: "The cluster's authority",
     FORMER_AUTHORITY: "The former authority",
     ACME: "Ordered by ACME",
+    INSTALLED: "Installed for all hosts",
   },
   validity: {
     VALID: "Valid",

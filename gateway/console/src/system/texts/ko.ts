@@ -86,6 +86,7 @@ export const ko: typeof en = {
     AUTHORITY: "클러스터 인증 기관",
     FORMER_AUTHORITY: "이전 클러스터 인증 기관",
     ACME: "ACME로 발급",
+    INSTALLED: "모든 호스트에 설치됨",
   },
   validity: {
     VALID: "유효",

@@ -25,6 +25,7 @@ public final class ValueNames {
     public static final String KEY_CUSTODY = listed("key-custody");
     public static final String DOMAINS = listed("domains");
     public static final String DOMAIN_CERTIFICATE = listed("domain-certificate/");
+    public static final String INSTALLED_CERTIFICATES = listed("installed-certificates");
     public static final String ACME = listed("acme");
     public static final String ACME_CERTIFICATE = listed("acme-certificate/");
     public static final String SHARED_ADDRESSES = listed("shared-addresses");

@@ -17,6 +17,7 @@ import io.coffer.gateway.core.tls.HostCertificate;
 import io.coffer.gateway.core.tls.TlsSource;
 import io.coffer.gateway.feature.acme.AcmeWatch;
 import io.coffer.gateway.feature.domain.DomainWatch;
+import io.coffer.gateway.feature.domain.InstalledCertificates;
 import io.coffer.gateway.feature.health.KnownCertificate;
 import java.io.IOException;
 import java.net.URI;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,8 +49,14 @@ public final class GatewayEndpoints {
      *
      * @param keys the directory for a self-signed certificate
      * @param sftp the address at which SFTP is already served
+     * @param isNodeName whether the node's certificate has a name
      */
-    record Parts(Gateway gateway, SmallFiles keys, RoleContext context, Optional<HostPort> sftp) {}
+    record Parts(
+            Gateway gateway,
+            SmallFiles keys,
+            RoleContext context,
+            Optional<HostPort> sftp,
+            Predicate<String> isNodeName) {}
 
     GatewayEndpoints(S3Config config, AdminConfig adminConfig, TlsConfig tls, SwiftSettings swiftConfig, Parts parts)
             throws IOException, StartException {
@@ -70,6 +78,13 @@ public final class GatewayEndpoints {
             Certificates.requireReadable(tls);
             files.warnOfMissingNames();
         }
+        InstalledCertificates installed = gateway.domains().installed();
+        Predicate<String> ownNames = parts.isNodeName()
+                .or(name -> Stream.of(
+                                "localhost",
+                                config.address().host(),
+                                adminConfig.address().host())
+                        .anyMatch(name::equalsIgnoreCase));
         AcmeWatch acme = gateway.acme().watch();
         Optional<DomainWatch> domains = Optional.of(gateway.domains());
         this.admin = Endpoints.listenAdmin(
@@ -77,7 +92,13 @@ public final class GatewayEndpoints {
                 adminConfig.address(),
                 tls.enabled()
                         ? Optional.of(new PresentedCertificates(
-                                files, acme, gateway.sharedAddresses(), Optional.empty(), List.of()))
+                                files,
+                                installed,
+                                ownNames,
+                                acme,
+                                gateway.sharedAddresses(),
+                                Optional.empty(),
+                                List.of()))
                         : Optional.empty(),
                 config.maxConnections(),
                 config.forwarded().before(gateway.admin()));
@@ -85,7 +106,14 @@ public final class GatewayEndpoints {
         this.s3 = listen(
                 "s3",
                 ofS3,
-                new PresentedCertificates(files, acme, gateway.sharedAddresses(), domains, gateway.clientAuthorities()),
+                new PresentedCertificates(
+                        files,
+                        installed,
+                        ownNames,
+                        acme,
+                        gateway.sharedAddresses(),
+                        domains,
+                        gateway.clientAuthorities()),
                 gateway.s3(),
                 config,
                 parts);
@@ -98,7 +126,8 @@ public final class GatewayEndpoints {
                 : Optional.of(listen(
                         "sites",
                         ofSites,
-                        new PresentedCertificates(files, acme, gateway.sharedAddresses(), domains, List.of()),
+                        new PresentedCertificates(
+                                files, installed, ownNames, acme, gateway.sharedAddresses(), domains, List.of()),
                         gateway.sites(),
                         config,
                         parts));
@@ -107,7 +136,14 @@ public final class GatewayEndpoints {
                 : Optional.of(listen(
                         "swift",
                         ofSwift,
-                        new PresentedCertificates(files, acme, gateway.sharedAddresses(), Optional.empty(), List.of()),
+                        new PresentedCertificates(
+                                files,
+                                installed,
+                                ownNames,
+                                acme,
+                                gateway.sharedAddresses(),
+                                Optional.empty(),
+                                List.of()),
                         gateway.swift(),
                         config,
                         parts));
@@ -118,11 +154,11 @@ public final class GatewayEndpoints {
         parts.context().resources().<AutoCloseable>add(gateway::endWatches);
     }
 
-    /** The certificates from files that a server presents now. Those of domains and from ACME belong to the cluster, which lists them once. */
+    /** The certificates from files that a server presents now. Installed ones, those of domains and those from ACME belong to the cluster, which lists them once. */
     private static List<KnownCertificate> certificatesOf(HttpServer server, DomainWatch domains) {
         Map<String, Instant> expiries = new HashMap<>(server.hostCertificatesExpire());
         domains.certificates().forEach(domain -> expiries.remove(domain.label()));
-        expiries.keySet().removeIf(label -> label.startsWith(AcmeWatch.LABEL));
+        expiries.keySet().removeIf(label -> label.startsWith(AcmeWatch.LABEL) || HostCertificate.isInstalled(label));
         // They end with the authority, which is listed.
         expiries.keySet().removeIf(HostCertificate::isShared);
         server.certificateExpires().ifPresent(end -> expiries.put("default certificate", end));

@@ -29,7 +29,9 @@ import io.coffer.gateway.store.extent.MissingChunks;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
 import java.io.IOException;
+import java.security.cert.CertificateException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -50,6 +52,7 @@ public final class GatewayRole {
     private final BufferPool buffers;
     private final AuditTrail audit;
     private final Gateway gateway;
+    private final Supplier<Optional<NodeIdentity>> identity;
     private final LiveClusterKey clusterKey;
 
     /**
@@ -85,6 +88,7 @@ public final class GatewayRole {
         this.settings = settings;
         this.home = parts.home();
         this.relay = parts.relay();
+        this.identity = parts.identity();
         this.clusterKey = parts.clusterKey();
         this.buffers = BufferPool.ofTotalBytes(
                 BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().bufferBytes());
@@ -127,8 +131,7 @@ public final class GatewayRole {
                         context.random()));
         gateway.certificates()
                 .include(() -> parts.identity().get().stream()
-                        .map(identity -> new KnownCertificate(
-                                KnownCertificate.Kind.NODE, "node certificate", identity.expires()))
+                        .map(own -> new KnownCertificate(KnownCertificate.Kind.NODE, "node certificate", own.expires()))
                         .toList());
         gateway.acme()
                 .configure(
@@ -176,7 +179,11 @@ public final class GatewayRole {
                 settings.tls(),
                 settings.swift(),
                 new GatewayEndpoints.Parts(
-                        gateway, keys, context, SftpEndpoint.open(settings.sftp(), gateway, clusterKey, context)));
+                        gateway,
+                        keys,
+                        context,
+                        SftpEndpoint.open(settings.sftp(), gateway, clusterKey, context),
+                        this::isNodeName));
         resources.add(gateway.settings().start(context.scheduler()));
         return endpoints;
     }
@@ -199,6 +206,15 @@ public final class GatewayRole {
                 Optional.empty(),
                 settings.s3().maxConnections(),
                 gateway.admin());
+    }
+
+    private boolean isNodeName(String host) {
+        Optional<NodeIdentity> own = identity.get();
+        try {
+            return own.isPresent() && own.get().names(List.of(host));
+        } catch (CertificateException e) {
+            throw new IllegalStateException("the node's certificate was read before", e);
+        }
     }
 
     public AuditTrail audit() {

@@ -8,6 +8,7 @@ import io.coffer.gateway.api.admin.config.ConfigRoutes;
 import io.coffer.gateway.api.admin.delivery.Callers;
 import io.coffer.gateway.api.admin.delivery.DeliveryRoutes;
 import io.coffer.gateway.api.admin.domain.DomainRoutes;
+import io.coffer.gateway.api.admin.domain.InstalledCertificateRoutes;
 import io.coffer.gateway.api.admin.domain.SharedAddressRoutes;
 import io.coffer.gateway.api.admin.event.EventRoutes;
 import io.coffer.gateway.api.admin.identity.IdentityRoutes;
@@ -122,6 +123,7 @@ final class AdminRoutes {
         routes.addAll(AccessLogRoutes.of(admin, reach, features.accessLogs.configurations()));
         routes.addAll(SearchRoutes.of(admin, reach, features.searches, callers));
         routes.addAll(DomainRoutes.of(admin, features.domains));
+        routes.addAll(InstalledCertificateRoutes.of(features.domains.watch().installed()));
         routes.addAll(SharedAddressRoutes.of(
                 admin,
                 features.sharedAddresses,

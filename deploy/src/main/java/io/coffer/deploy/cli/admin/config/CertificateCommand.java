@@ -4,11 +4,17 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.cli.admin.shared.PemFile;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -82,6 +88,54 @@ public final class CertificateCommand extends Noun {
             admin.write("Clients that pin a certificate need these values, Proxmox SHA-256 and Veeam SHA-1:\n");
             admin.print(pins, List.of("host", "sha256", "sha1"));
         }
+    }
+
+    @Command(name = "install", description = "Install or replace your own certificate on all hosts, without a restart.")
+    int install(
+            @Option(
+                            names = "--certificate",
+                            paramLabel = "FILE",
+                            required = true,
+                            description = "The chain in PEM or DER, the server's certificate first.")
+                    String certificate,
+            @Option(
+                            names = "--key",
+                            paramLabel = "FILE",
+                            defaultValue = "",
+                            description = "Its private key without a password, unless the chain's file has it.")
+                    String key)
+            throws AdminFailure {
+        URI address = admin.connection().address();
+        boolean plain = !address.getScheme().equalsIgnoreCase("https");
+        if (plain && !isLoopback(address.getHost())) {
+            throw new AdminFailure("the private key would travel to " + address
+                    + " unencrypted: use https://, or run this command on the store's host with the address 127.0.0.1");
+        }
+        post(
+                given(
+                        "certificate",
+                        PemFile.readOrConvert(certificate, "CERTIFICATE"),
+                        "key",
+                        PemFile.readOrConvert(key, "PRIVATE KEY")),
+                "certificates",
+                "installed");
+        admin.note("Within seconds, all HTTPS ports present it for these names."
+                + (plain ? " If the store has none yet, set tls.enabled." : ""));
+        return 0;
+    }
+
+    private static boolean isLoopback(String host) {
+        try {
+            return Stream.of(InetAddress.getAllByName(host)).allMatch(InetAddress::isLoopbackAddress);
+        } catch (UnknownHostException _) {
+            return false;
+        }
+    }
+
+    @Command(name = "remove", aliases = "delete", description = "Remove an installed certificate, by one of its names.")
+    int remove(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) throws AdminFailure {
+        confirmation.ask(admin, "Remove the installed certificate for " + name + " and its private key?");
+        return tell("DELETE", "certificates", "installed", name);
     }
 
     @Command(name = "renew", description = "Order a certificate by ACME now, or retry a failed order without waiting.")

@@ -27,6 +27,7 @@ final class CertificateSelector {
     private final Map<String, Loaded> others;
     private final Instant now;
     private final List<Loaded> shared;
+    private final List<Loaded> installed;
     private final Map<String, Loaded> byName = new HashMap<>();
 
     /** The valid certificates that replace a self-signed default, which would win by its late expiry. */
@@ -78,12 +79,16 @@ final class CertificateSelector {
                 .filter(one -> HostCertificate.isShared(one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
+        this.installed = this.others.entrySet().stream()
+                .filter(one -> HostCertificate.isInstalled(one.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
         BinaryOperator<Loaded> better = BinaryOperator.maxBy(Comparator.comparing(this::isValid)
                 .thenComparing(one -> !one.fromCluster())
                 .thenComparing(Loaded::expires));
         first.names().forEach(name -> byName.put(name, first));
         for (Loaded other : this.others.values()) {
-            if (shared.contains(other)) {
+            if (shared.contains(other) || installed.contains(other)) {
                 continue;
             }
             other.names().forEach(name -> byName.merge(name, other, better));
@@ -97,15 +102,36 @@ final class CertificateSelector {
         return !now.isBefore(certificate.begins()) && !now.isAfter(certificate.expires());
     }
 
-    /** @param address the local address of the connection, which decides if the client asks for no name */
+    /**
+     * An installed certificate comes before all others, except a valid one that was given for this name alone. Once it has expired, it yields to any valid one.
+     *
+     * @param address the local address of the connection, which decides if the client asks for no name
+     */
     Loaded of(@Nullable String host, String address) {
+        Loaded other = withoutInstalled(host, address);
+        String name = host == null ? address : plain(host);
+        Predicate<Loaded> fits = one -> has(one, name) || one.addresses().contains(name);
+        return installed.stream()
+                .filter(fits)
+                .max(Comparator.comparing(this::isValid)
+                        .thenComparing(one -> one.names().contains(name))
+                        .thenComparing(Loaded::begins))
+                .filter(best -> !(fits.test(other) && isValid(other) && (other.dedicated() || !isValid(best))))
+                .orElse(other);
+    }
+
+    /** A host name as certificates have it. */
+    static String plain(String host) {
+        return host.substring(0, host.length() - (host.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
+    }
+
+    Loaded withoutInstalled(@Nullable String host, String address) {
         if (host == null || host.equals(address)) {
             return replacesShared(address)
                     ? first
                     : sharedOr(first, one -> one.addresses().contains(address));
         }
-        String name =
-                host.substring(0, host.length() - (host.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
+        String name = plain(host);
         Loaded own = ownFor(name);
         boolean operators = has(own, name) && !(own.equals(first) && first.selfSigned());
         return operators ? own : sharedOr(own, one -> has(one, name));

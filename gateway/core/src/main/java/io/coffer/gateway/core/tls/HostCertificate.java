@@ -12,6 +12,13 @@ public record HostCertificate(String label, @Nullable String onlyFor, TlsSource 
     /** The beginning of the labels of the certificates of the shared name and addresses, which yield to the operator's own. */
     public static final String SHARED = "shared address";
 
+    /** The beginning of the labels of the certificates that an operator has installed for all hosts. */
+    public static final String INSTALLED = "installed ";
+
+    public static boolean isInstalled(String label) {
+        return label.startsWith(INSTALLED);
+    }
+
     public static boolean isShared(String label) {
         return label.startsWith(SHARED);
     }

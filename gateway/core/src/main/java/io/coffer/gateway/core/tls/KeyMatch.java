@@ -52,7 +52,7 @@ final class KeyMatch {
                     return converter.getPrivateKey(info);
                 }
                 if (part instanceof PEMKeyPair pair) {
-                    return converter.getKeyPair(pair).getPrivate();
+                    return converter.getPrivateKey(pair.getPrivateKeyInfo());
                 }
             }
             return null;

@@ -84,10 +84,20 @@ public final class ServerTls implements AutoCloseable {
         String address = channel.localAddress() instanceof InetSocketAddress local
                 ? local.getAddress().getHostAddress()
                 : "";
+        boolean fromThisHost = channel.remoteAddress() instanceof InetSocketAddress remote
+                && (remote.getAddress().isLoopbackAddress()
+                        || remote.getAddress().getHostAddress().equals(address));
         return new SniHandler(
-                (@Nullable String host) -> shown.of(host, address).context(),
+                (@Nullable String host) -> (fromThisHost && isOwn(host)
+                                ? shown.withoutInstalled(host, address)
+                                : shown.of(host, address))
+                        .context(),
                 MAX_HELLO_BYTES,
                 HANDSHAKE_TIMEOUT.toMillis());
+    }
+
+    private boolean isOwn(@Nullable String host) {
+        return host == null || source.isOwnName(CertificateSelector.plain(host));
     }
 
     public Optional<X509Certificate> shownFor(String host) {

@@ -14,6 +14,11 @@ public interface TlsSource {
         return List.of();
     }
 
+    /** Whether commands on this host call the server by this name. They trust no installed certificate, so they get none. It never blocks. */
+    default boolean isOwnName(String host) {
+        return false;
+    }
+
     /** A number that changes when the server should ask again at once. It is read often, and never blocks. */
     default long revision() {
         return 0;

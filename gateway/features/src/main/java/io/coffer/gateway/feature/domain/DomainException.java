@@ -1,6 +1,6 @@
 package io.coffer.gateway.feature.domain;
 
-/** A change of a domain that is refused. Carries no stack trace. */
+/** A change of a domain or of an installed certificate that is refused. Carries no stack trace. */
 public final class DomainException extends Exception {
     private final Reason reason;
 
@@ -10,7 +10,9 @@ public final class DomainException extends Exception {
         INVALID_CERTIFICATE,
         NO_SUCH_DOMAIN,
         TAKEN,
-        TOO_MANY
+        TOO_MANY,
+        NO_SUCH_CERTIFICATE,
+        TOO_MANY_CERTIFICATES
     }
 
     DomainException(Reason reason, String message) {

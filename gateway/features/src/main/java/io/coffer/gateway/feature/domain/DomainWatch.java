@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The active custom domains of this gateway. Requests and handshakes only read memory. A job polls for changes each second, and the last
+ * The active custom domains of this gateway. Requests and handshakes only read memory. A job polls for changes of them and of the installed certificates each second, and the last
  * known state stays in effect while the metadata are unavailable. A domain that the configuration claims for the store is left out, with its
  * certificate. Thread-safe.
  */
@@ -34,6 +34,7 @@ public final class DomainWatch {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final DomainDocuments documents;
+    private final InstalledCertificates installed;
     private final Hosts configured;
     private final ReentrantLock looking = new ReentrantLock();
     private final AtomicLong certificateChanges = new AtomicLong();
@@ -49,7 +50,8 @@ public final class DomainWatch {
 
     private record Opened(long revision, TlsIdentity identity) {}
 
-    DomainWatch(DomainDocuments documents, Hosts configured) {
+    DomainWatch(DomainDocuments documents, InstalledCertificates installed, Hosts configured) {
+        this.installed = installed;
         this.documents = documents;
         this.configured = configured;
     }
@@ -75,6 +77,10 @@ public final class DomainWatch {
                 .toList();
     }
 
+    public InstalledCertificates installed() {
+        return installed;
+    }
+
     /** Rises whenever {@link #certificates} have changed. */
     public long certificateChanges() {
         return certificateChanges.get();
@@ -96,6 +102,7 @@ public final class DomainWatch {
     private void load() throws RequestException {
         looking.lock();
         try {
+            installed.load();
             HostNames names = configured.refreshed();
             NamedValue.Stored<NavigableMap<String, Domain>> stored = documents.list();
             if (stored.revision() != revision || !names.equals(reserved)) {

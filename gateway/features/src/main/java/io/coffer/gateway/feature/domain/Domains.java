@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.domain;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
@@ -33,7 +34,7 @@ public final class Domains {
         this.metadata = metadata;
         this.documents = new DomainDocuments(metadata, sealer);
         this.configured = configured;
-        this.watch = new DomainWatch(documents, configured);
+        this.watch = new DomainWatch(documents, new InstalledCertificates(metadata, sealer, clock), configured);
         this.clock = clock;
     }
 
@@ -97,6 +98,7 @@ public final class Domains {
 
     public void reseal(Resealer resealer) throws RefusedException, RequestException {
         documents.reseal(resealer);
+        resealer.value(ValueNames.INSTALLED_CERTIFICATES);
     }
 
     private Domain stored(Domain domain, DomainCertificate certificate)

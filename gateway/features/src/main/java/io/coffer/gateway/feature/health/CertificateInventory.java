@@ -15,6 +15,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.acme.AcmeLedger;
 import io.coffer.gateway.feature.domain.Domain;
 import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.domain.InstalledCertificates;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -99,6 +100,11 @@ public final class CertificateInventory {
                 .filter(Domain::hasCertificate)
                 .forEach(domain -> all.add(new KnownCertificate(
                         KnownCertificate.Kind.DOMAIN, domain.name(), "", domain.certificateEndMillis())));
+        domains.watch()
+                .installed()
+                .all()
+                .forEach(one -> all.add(new KnownCertificate(
+                        KnownCertificate.Kind.INSTALLED, InstalledCertificates.nameOf(one), one.expires())));
         acme.wanted().forEach(one -> all.add(new KnownCertificate(one)));
         authority
                 .get()

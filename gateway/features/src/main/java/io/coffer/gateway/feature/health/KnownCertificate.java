@@ -25,7 +25,8 @@ public record KnownCertificate(
         NODE,
         AUTHORITY,
         FORMER_AUTHORITY,
-        ACME
+        ACME,
+        INSTALLED
     }
 
     /** Whether a certificate needs renewal. */

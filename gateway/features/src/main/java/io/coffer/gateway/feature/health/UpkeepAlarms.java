@@ -213,6 +213,7 @@ final class UpkeepAlarms {
         String remedy = switch (certificate.kind()) {
             case TLS ->
                 "Replace its files, which are read again within seconds. A restart renews a self-signed certificate.";
+            case INSTALLED -> "Install its successor with 'coffer admin certificate install'.";
             case DOMAIN -> "Give the domain a new certificate with 'coffer admin domain set-certificate'.";
             case NODE -> "Check the node's log and clock, because its automatic renewal has failed.";
             case AUTHORITY ->

@@ -25,6 +25,7 @@ import io.coffer.common.rpc.TestAuthority;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.Wiring;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.core.tls.TestCertificate;
 import io.coffer.gateway.feature.config.ClusterSettings;
 import io.coffer.gateway.feature.config.Component;
 import io.coffer.gateway.feature.config.HostSettings;
@@ -49,6 +50,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The protected acts on hardware, keys, backups, settings and other stores. */
 final class ClusterActsTest extends ActsFixture {
@@ -119,6 +122,17 @@ final class ClusterActsTest extends ActsFixture {
         needsApproval(Act.CHANGE_ENDPOINT, "DELETE shared-addresses/192.0.2.100");
         call("PUT shared-name {'name':'s3.example.test'}");
         needsApproval(Act.CHANGE_ENDPOINT, "PUT shared-name {}");
+    }
+
+    @Test
+    void anInstalledCertificateIsAnEndpoint() {
+        TestCertificate own = TestCertificate.of(clock.instant(), "s3.example.test");
+        String body = JsonMapper.shared().writeValueAsString(Map.of("certificate", own.chain(), "key", own.key()));
+
+        JsonNode approval = needsApproval(Act.CHANGE_ENDPOINT, () -> run("POST", "/v1/certificates/installed", body));
+
+        assertThat(approval.toString()).contains("sha256").doesNotContain("PRIVATE KEY");
+        needsApproval(Act.CHANGE_ENDPOINT, "DELETE certificates/installed/s3.example.test");
     }
 
     @Test

@@ -110,14 +110,20 @@ final class DomainOperations {
         try {
             return call.run();
         } catch (DomainException e) {
-            String why = String.valueOf(e.getMessage());
-            throw switch (e.reason()) {
-                case INVALID -> AdminException.invalid(why);
-                case INVALID_CERTIFICATE -> new AdminException(400, "InvalidCertificate", why);
-                case NO_SUCH_DOMAIN -> new AdminException(404, "NoSuchDomain", why);
-                case TAKEN -> new AdminException(409, "DomainTaken", why);
-                case TOO_MANY -> new AdminException(409, "TooManyDomains", why);
-            };
+            throw refusal(e);
         }
+    }
+
+    static AdminException refusal(DomainException e) {
+        String why = String.valueOf(e.getMessage());
+        return switch (e.reason()) {
+            case INVALID -> AdminException.invalid(why);
+            case INVALID_CERTIFICATE -> new AdminException(400, "InvalidCertificate", why);
+            case NO_SUCH_DOMAIN -> new AdminException(404, "NoSuchDomain", why);
+            case TAKEN -> new AdminException(409, "DomainTaken", why);
+            case TOO_MANY -> new AdminException(409, "TooManyDomains", why);
+            case NO_SUCH_CERTIFICATE -> new AdminException(404, "NoSuchCertificate", why);
+            case TOO_MANY_CERTIFICATES -> new AdminException(409, "TooManyCertificates", why);
+        };
     }
 }
