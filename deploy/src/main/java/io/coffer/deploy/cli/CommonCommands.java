@@ -156,6 +156,12 @@ public final class CommonCommands {
                     If the thief also had a session of the operator ann, and began two days ago:
                       coffer admin undo-attack --operator ann --to 2d
                     """),
+            Map.entry("coffer admin secrets renew", """
+                    As root on a host that you trust, name all hosts that you still trust:
+                      coffer admin secrets renew --trust store-1,store-2,store-3
+                    On a single node:
+                      coffer admin secrets renew
+                    """),
             Map.entry("coffer admin key disable", """
                     The alarm in 'coffer admin status' names a stolen key. Or find it in the list:
                       coffer admin key list

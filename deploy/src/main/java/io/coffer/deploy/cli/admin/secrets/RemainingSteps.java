@@ -29,7 +29,7 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
     }
 
     /** Returns the exit code. */
-    int run(boolean replaceKeys) throws AdminFailure {
+    int run(boolean replaceKeys, boolean reencrypt) throws AdminFailure {
         admin.signWith(admin.target(AdminClient.REGION).withKey(keys.accessKey(), keys.secretKey()));
         List<ExposedKind> exposed = exposed(admin);
         report(exposed);
@@ -37,6 +37,9 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
         int code = 0;
         if (replaceKeys || (hasOldKeys && offer("Replace the old access keys now? A plan comes first."))) {
             code |= attempt("replace-keys", this::replaceKeys);
+        }
+        if (reencrypt || offer(ReencryptionCalls.QUESTION)) {
+            code |= attempt("reencrypt", new ReencryptionCalls(admin)::start);
         }
         return code;
     }
@@ -82,6 +85,8 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
                 renewal.scope() == Renewal.Scope.CLUSTER
                         ? "Give clients the output of 'coffer admin certificate authority', and then run 'coffer admin certificate switch'."
                         : "Replace the self-signed certificate and the host keys of SFTP with 'coffer admin certificate switch'.");
+        steps.add(
+                "If the intruder can get the bytes of old objects, give them new data keys with 'coffer admin secrets reencrypt'.");
         if (!renewal.leftOut().isEmpty()) {
             steps.add(RenewalText.leftOut(renewal));
         }

@@ -43,7 +43,12 @@ public final class SecretsCommand extends Noun {
                             names = "--replace-keys",
                             description =
                                     "Afterwards, run 'secrets replace-keys'. With --json, its result is a further line.")
-                    boolean replaceKeys)
+                    boolean replaceKeys,
+            @Option(
+                            names = "--reencrypt",
+                            description =
+                                    "Afterwards, run 'secrets reencrypt' without a question. Earlier metadata backups then stop restoring the old objects. With --json, its result is a further line.")
+                    boolean reencrypt)
             throws AdminFailure {
         Optional<SavedKeys> keys = new RenewalStart(admin, trust == null ? List.of() : trust, yes, dryRun).run();
         if (keys.isEmpty()) {
@@ -56,7 +61,7 @@ public final class SecretsCommand extends Noun {
             Thread.currentThread().interrupt();
             throw new AdminFailure("the command was interrupted; run it again");
         }
-        return new RemainingSteps(admin, keys.get(), finished, yes).run(replaceKeys);
+        return new RemainingSteps(admin, keys.get(), finished, yes).run(replaceKeys, reencrypt);
     }
 
     @Command(

@@ -26,6 +26,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,7 @@ final class SecretsCommandTest extends AdminCommandFixture {
     private static final String ID = "0123abcd-0000-0000-0000-000000000000";
     private static final String STATUS = "GET /v1/secrets";
     private static final String PREPARE = "POST /v1/secrets/renewal";
+    private static final String REENCRYPT = "POST /v1/secrets/reencrypt";
     private static final String CONFIRM = "POST /v1/secrets/renewal/confirm";
     private static final String UNAVAILABLE = "!{\"error\":{\"code\":\"ServiceUnavailable\",\"message\":\"wait\"}}";
 
@@ -54,6 +56,8 @@ final class SecretsCommandTest extends AdminCommandFixture {
                         List.of(planned("a", "10.0.0.1"), planned("b", "10.0.0.2")),
                         List.of(planned("c", "10.0.0.3")))));
         answers.put(PREPARE, json(prepared));
+        answers.put(
+                REENCRYPT, json(Map.of("summary", "", "doneBytes", 0, "totalBytes", 0, "tierBytes", 0, "problem", "")));
         answers.put(
                 "GET /v1/secrets/exposed",
                 json(new Exposure(
@@ -165,28 +169,30 @@ final class SecretsCommandTest extends AdminCommandFixture {
     }
 
     @Test
-    void atATerminalItListsTheOldKeysAndOffersToReplaceThemWithTheNewRootKey() {
+    void atATerminalItListsTheOldKeysAndOffersTheRemainingWorkWithTheNewRootKey() {
         type("y");
 
         assertThat(renew()).as(err.toString()).isZero();
 
         assertThat(out.toString()).contains("Access keys (7: K1, ...)\n    Replace them.", "No enabled key is older");
+        assertThat(requests).last().asString().startsWith(REENCRYPT);
     }
 
     @Test
-    void withYesItReplacesNoAccessKeyUnasked() {
+    void withYesItDoesNoFurtherWorkUnasked() {
         type("y");
 
         assertThat(renew("--yes")).isZero();
 
-        assertThat(requests).noneMatch(request -> request.startsWith("GET /v1/keys"));
+        assertThat(requests).noneMatch(request -> request.startsWith("GET /v1/keys") || request.startsWith(REENCRYPT));
     }
 
     @Test
     void aFailureAfterTheRenewalSaysThatTheSecretsAreRenewed() {
         answers.put("GET /v1/accounts?limit=1000", UNAVAILABLE);
 
-        assertThat(renew("--yes", "--replace-keys")).isOne();
+        assertThat(renew("--yes", "--replace-keys", "--reencrypt")).isOne();
+        assertThat(requests).last().asString().startsWith(REENCRYPT);
 
         assertThat(err.toString())
                 .contains("the secrets are renewed, but 'coffer admin secrets replace-keys' must be run again");
