@@ -107,9 +107,9 @@ public record NodeIdentity(
     /** Whether a certificate is that of a later authority of its cluster, which it does not trust. */
     public boolean isSupersededBy(X509Certificate other) {
         return other.getSubjectX500Principal().equals(authority.getSubjectX500Principal())
-                && other.getNotBefore()
+                && other.getNotAfter()
                         .toInstant()
-                        .isAfter(authority.getNotBefore().toInstant())
+                        .isAfter(authority.getNotAfter().toInstant())
                 && !trusted().contains(other);
     }
 
