@@ -24,6 +24,7 @@ final class ConfirmationTest extends AdminCommandFixture {
     private static final Set<String> REVERSIBLE = Set.of(
             "backup schedule",
             "branding set-hosts",
+            "certificate install",
             "delivery purge",
             "event set-target",
             "group remove",
