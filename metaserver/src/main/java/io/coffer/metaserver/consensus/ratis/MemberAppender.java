@@ -147,7 +147,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
             unconfirmedSince = Timestamp.currentTime();
         } else if (member.getLastRpcResponseTime().compareTo(since) > 0
                 && getRaftLog().getTermIndex(last) != null
-                && getPrevious(last) != null) {
+                && (last == RaftLog.LEAST_VALID_LOG_INDEX || getPrevious(last) != null)) {
             unconfirmedSince = null;
             member.computeNextIndex(next -> has() >= last ? next : Math.min(next, last));
         }
@@ -293,6 +293,9 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
     @Override
     protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
         endSteady("the member has refused a request");
+        if (requestFirstIndex != RaftLog.INVALID_LOG_INDEX && replyNextIndex > requestFirstIndex) {
+            confirmCommitted(replyNextIndex - 1);
+        }
         long confirmed = getFollower().getMatchIndex();
         if (!lost.areShownBy(confirmed, replyNextIndex, System.nanoTime())) {
             return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
@@ -306,6 +309,13 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
         // This is Ratis' only way to lower what a member is known to have.
         getFollower().setSnapshotIndex(0);
         return replyNextIndex;
+    }
+
+    /** A member refuses repeated entries that it has committed meanwhile. That must count as a confirmation, or they would be repeated for ever. */
+    private void confirmCommitted(long index) {
+        if (getFollower().updateMatchIndex(Math.min(index, getRaftLog().getLastCommittedIndex()))) {
+            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+        }
     }
 
     @Override

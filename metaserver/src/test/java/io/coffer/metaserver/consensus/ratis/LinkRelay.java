@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Stands before a Raft port on the loopback. It passes gRPC on, and counts and disturbs the links. */
+/** Stands before a Raft port on the loopback. It counts the links, and disturbs them or all connections. */
 final class LinkRelay implements AutoCloseable {
     private static final int HEARTBEATS_BYTES = 4 << 10;
 
@@ -21,9 +21,12 @@ final class LinkRelay implements AutoCloseable {
     final AtomicLong linkBytes = new AtomicLong();
     volatile boolean refusesLinks;
 
+    private volatile boolean losesAnswers;
+
     private final ServerSocket front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final int port;
     private final List<Socket> linked = new CopyOnWriteArrayList<>();
+    private final Set<Socket> callers = ConcurrentHashMap.newKeySet();
     private final Set<Socket> withEntries = ConcurrentHashMap.newKeySet();
     private final List<Socket> silenced = new CopyOnWriteArrayList<>();
 
@@ -42,6 +45,19 @@ final class LinkRelay implements AutoCloseable {
         }
     }
 
+    /** Requests arrive, but their answers are lost until {@link #breakAll}. */
+    void loseAnswers() {
+        losesAnswers = true;
+    }
+
+    /** Closes all connections, including those of gRPC. */
+    void breakAll() throws IOException {
+        for (Socket socket : callers) {
+            socket.close();
+        }
+        losesAnswers = false;
+    }
+
     /** The links that have carried large entries stay open, and lose all further requests. */
     void silenceEntries() {
         linked.stream().filter(withEntries::contains).forEach(silenced::add);
@@ -57,6 +73,7 @@ final class LinkRelay implements AutoCloseable {
         try {
             while (true) {
                 Socket caller = front.accept();
+                callers.add(caller);
                 Thread.startVirtualThread(() -> serve(caller));
             }
         } catch (IOException e) {
@@ -94,7 +111,7 @@ final class LinkRelay implements AutoCloseable {
                 if (count > HEARTBEATS_BYTES) {
                     withEntries.add(from);
                 }
-                if (!silenced.contains(from)) {
+                if (!silenced.contains(from) && !(losesAnswers && callers.contains(to))) {
                     passed.addAndGet(count);
                     to.getOutputStream().write(bytes, 0, count);
                 }
