@@ -2,6 +2,7 @@
      COFFER_LOG_LEVEL sets the level of our own loggers. Standard output belongs to what a command prints. -->
 <configuration>
   <turboFilter class="io.coffer.deploy.observe.RatisLogFilter"/>
+  <turboFilter class="io.coffer.deploy.observe.ClosedStreamFilter"/>
   <include resource="logback-${COFFER_LOG_FORMAT:-text}.xml"/>
   <logger name="io.coffer" level="${COFFER_LOG_LEVEL:-INFO}"/>
   <!-- A store that leaves a hanging directory starts while Ratis still has the old groups registered with JMX, which Coffer does not use. -->

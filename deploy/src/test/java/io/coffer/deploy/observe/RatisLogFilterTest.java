@@ -38,6 +38,17 @@ class RatisLogFilterTest {
     }
 
     @Test
+    void anAnswerToACallerThatHasGoneIsNoWarning() {
+        Logger grpc = context.getLogger("io.grpc.netty.NettyServerHandler");
+
+        grpc.warn("Stream Error", new IOException("Stream closed before write could take place"));
+        assertThat(log.list).isEmpty();
+
+        grpc.warn("Stream Error", new IOException("Flow control window exceeded"));
+        assertThat(log.list).hasSize(1);
+    }
+
+    @Test
     void entriesForAGroupThatIsBeingOpenedAreNoError() {
         Logger ratis = context.getLogger("org.apache.ratis.server.RaftServer$Division");
         ratis.error("{}: Failed appendEntries* {}", "member", "entries", new ServerNotReadyException("not yet"));
