@@ -6,8 +6,9 @@ import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalNettyChannelCredentials;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.InternalProtocolNegotiator;
-import io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.NettySslContextChannelCredentials;
+import io.grpc.netty.NettySslContextServerCredentials;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerAdapter;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Secures each connection of a gRPC server or channel as a {@link NodeConnection}. Thread-safe. */
-final class GrpcTls implements InternalProtocolNegotiator.ProtocolNegotiator {
+final class GrpcTls {
     private static final AsciiString SCHEME = AsciiString.of("https");
     private static final int HTTPS_PORT = 443;
 
@@ -31,15 +32,21 @@ final class GrpcTls implements InternalProtocolNegotiator.ProtocolNegotiator {
         this.contexts = contexts;
     }
 
+    /** Certificates are checked on the server's executor, so that unknown callers cannot occupy the event loops with them. */
     ServerCredentials forServer() {
-        return InternalNettyServerCredentials.create(this);
+        InternalProtocolNegotiator.ServerFactory factory = executors -> new Negotiator(
+                tls -> InternalNettyServerCredentials.toNegotiator(NettySslContextServerCredentials.create(tls))
+                        .newNegotiator(executors));
+        return InternalNettyServerCredentials.create(factory);
     }
 
     ChannelCredentials forChannel() {
         return InternalNettyChannelCredentials.create(new InternalProtocolNegotiator.ClientFactory() {
             @Override
             public InternalProtocolNegotiator.ProtocolNegotiator newNegotiator() {
-                return GrpcTls.this;
+                return new Negotiator(tls -> InternalNettyChannelCredentials.toNegotiator(
+                                NettySslContextChannelCredentials.create(tls))
+                        .newNegotiator());
             }
 
             @Override
@@ -49,36 +56,45 @@ final class GrpcTls implements InternalProtocolNegotiator.ProtocolNegotiator {
         });
     }
 
-    @Override
-    public AsciiString scheme() {
-        return SCHEME;
-    }
+    /** Hands each connection to a negotiator of gRPC that has the connection's own context. */
+    private final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
+        private final Function<SslContext, InternalProtocolNegotiator.ProtocolNegotiator> negotiators;
 
-    @Override
-    public ChannelHandler newHandler(GrpcHttp2ConnectionHandler http2) {
-        return new ChannelHandlerAdapter() {
-            @Override
-            public void handlerAdded(ChannelHandlerContext context) {
-                NodeConnection connection = connections.get();
-                connection.carriedBy(context.channel());
-                SslContext tls = contexts.apply(connection.trustManager());
-                context.channel().closeFuture().addListener(_ -> ReferenceCountUtil.release(tls));
-                if (tls.isClient()) {
-                    // Calls are repeated and lasting streams opened again, so it need not wait for them.
-                    connection.retireBy(connection::cut);
+        Negotiator(Function<SslContext, InternalProtocolNegotiator.ProtocolNegotiator> negotiators) {
+            this.negotiators = negotiators;
+        }
+
+        @Override
+        public AsciiString scheme() {
+            return SCHEME;
+        }
+
+        @Override
+        public ChannelHandler newHandler(GrpcHttp2ConnectionHandler http2) {
+            return new ChannelHandlerAdapter() {
+                @Override
+                public void handlerAdded(ChannelHandlerContext context) {
+                    context.pipeline()
+                            .replace(this, null, negotiatorOf(context.channel()).newHandler(http2));
                 }
-                context.pipeline().replace(this, null, negotiator(tls).newHandler(http2));
+            };
+        }
+
+        private InternalProtocolNegotiator.ProtocolNegotiator negotiatorOf(Channel channel) {
+            NodeConnection connection = connections.get();
+            connection.carriedBy(channel);
+            SslContext tls = contexts.apply(connection.trustManager());
+            channel.closeFuture().addListener(_ -> ReferenceCountUtil.release(tls));
+            if (tls.isClient()) {
+                // Calls are repeated and lasting streams opened again, so it need not wait for them.
+                connection.retireBy(connection::cut);
             }
-        };
-    }
+            InternalProtocolNegotiator.ProtocolNegotiator negotiator = negotiators.apply(tls);
+            channel.closeFuture().addListener(_ -> negotiator.close());
+            return negotiator;
+        }
 
-    private static InternalProtocolNegotiator.ProtocolNegotiator negotiator(SslContext tls) {
-        return tls.isClient()
-                ? InternalNettyChannelCredentials.toNegotiator(NettySslContextChannelCredentials.create(tls))
-                        .newNegotiator()
-                : InternalProtocolNegotiators.serverTls(tls);
+        @Override
+        public void close() {}
     }
-
-    @Override
-    public void close() {}
 }

@@ -31,6 +31,7 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.StreamObserver;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,6 +163,19 @@ final class NodeConnectionsTest {
                 .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageNotContaining("DEADLINE_EXCEEDED");
         assertThat(distrust.get(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    @Test
+    void aServerChecksCertificatesOutsideItsEventLoops() throws Exception {
+        List<Thread> checkers = new CopyOnWriteArrayList<>();
+        ClusterTls noting = server.tls().refusing(_ -> {
+            checkers.add(Thread.currentThread());
+            return false;
+        });
+
+        watch(channel(caller, serve(noting.server())));
+
+        assertThat(checkers).isNotEmpty().noneMatch(FastThreadLocalThread.class::isInstance);
     }
 
     @Test
