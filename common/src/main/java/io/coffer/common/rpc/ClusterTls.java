@@ -33,8 +33,11 @@ public final class ClusterTls {
     /** BoringSSL costs a third as much per byte as the JDK. Its library is loaded here, so that no event loop waits for that. */
     private static final SslProvider PROVIDER = OpenSsl.isAvailable() ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK;
 
-    /** How long the transfers on a replaced connection may delay a renewal. */
-    private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(45);
+    /**
+     * How long the transfers on a replaced connection may delay a renewal. That suffices for an extent of 64 MiB at 110 KiB/s. A transfer that makes
+     * no progress ends much sooner, by its own timeout or that of its S3 request.
+     */
+    public static final Duration TRANSFER_PATIENCE = Duration.ofMinutes(10);
 
     private final Supplier<NodeIdentity> identity;
     private final Predicate<NodeId> removed;
@@ -172,7 +175,7 @@ public final class ClusterTls {
 
     /**
      * Ends this node's outgoing connections on which either side has shown a certificate of another authority than this node's present one. Call it when
-     * all nodes present their new certificates. It blocks until the transfers of chunks on them have ended, for at most 45 s, and leaves slower ones
+     * all nodes present their new certificates. It blocks until the transfers of chunks on them have ended, for at most {@link #TRANSFER_PATIENCE}, and leaves slower ones
      * running.
      */
     public void replaceConnections() throws InterruptedException {

@@ -169,7 +169,7 @@ public enum AlarmKind {
     /** The [encryption of old objects](docs/reference/encryption-status.md#the-status) is paused, or cannot encrypt some of them. */
     ENCRYPTION_STALLED(Severity.WARNING),
 
-    /** A [renewal of the secrets](docs/operate/renew-secrets.md#if-it-does-not-finish) has a problem, or one of its steps has taken more than five minutes. */
+    /** A [renewal of the secrets](docs/operate/renew-secrets.md#if-it-does-not-finish) has a problem, or one of its steps has taken more than five minutes. The step that waits for uploads may take fifteen. */
     RENEWAL_STUCK(Severity.WARNING),
     /** The [upgrade](docs/operate/upgrade.md#finish-the-upgrade) is not finished. */
     UPGRADE_UNFINISHED(Severity.WARNING),

@@ -5,12 +5,13 @@ import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalStep;
+import io.coffer.common.rpc.ClusterTls;
 import java.time.Duration;
 import java.util.List;
 
 /** A renewal in the terms of an operator, who knows hosts rather than nodes. */
 public record RenewalProgress(Renewal renewal, ClusterMap map) {
-    /** A step that takes longer counts as stuck. */
+    /** A step that takes longer counts as stuck. The wait for slow uploads is allowed in addition. */
     public static final Duration PATIENCE = Duration.ofMinutes(5);
 
     /** The number of the present step; 0 while the renewal is only prepared. */
@@ -68,8 +69,10 @@ public record RenewalProgress(Renewal renewal, ClusterMap map) {
     }
 
     public boolean isStuck(long nowMillis) {
+        Duration allowed =
+                renewal.step() == RenewalStep.RECONNECT ? PATIENCE.plus(ClusterTls.TRANSFER_PATIENCE) : PATIENCE;
         return renewal.isRunning()
-                && (!renewal.problem().isEmpty() || nowMillis - renewal.stepMillis() > PATIENCE.toMillis());
+                && (!renewal.problem().isEmpty() || nowMillis - renewal.stepMillis() > allowed.toMillis());
     }
 
     private boolean hasHosts() {

@@ -226,6 +226,18 @@ final class RenewalRoutesTest extends ActsFixture {
     }
 
     @Test
+    void theWaitForSlowUploadsRaisesNoAlarm() throws RequestException {
+        start(ALL);
+        store(stored().advanced(now).advanced(now));
+        assertThat(stored().step()).isEqualTo(RenewalStep.RECONNECT);
+
+        now += Duration.ofMinutes(15).toMillis();
+        assertThat(alarms()).isEmpty();
+        now++;
+        assertThat(alarms()).hasSize(1);
+    }
+
+    @Test
     void theStatusAndTheMetricsFollowARenewal() throws RequestException {
         start(ALL);
         assertThat(call("GET status").at("/renewal/step").asString()).isEqualTo("TRUST");
