@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.rewrite;
 
-import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -67,12 +66,14 @@ record RunSource(List<FoundRun> runs) {
     List<RunReplacement> replacements(ExtentSlice successor, boolean takesLocked) {
         ByteBuffer fingerprint = RunReplacement.fingerprint(stored());
         return runs.stream()
-                .map(run -> new RunReplacement(
-                        run.position(),
-                        fingerprint,
-                        successor,
-                        takesLocked && run.isLocked(),
-                        run.exposed() == null ? Seal.NONE : run.exposed().seal()))
+                .map(run -> run.exposed() == null
+                        ? new RunReplacement(run.position(), fingerprint, successor, takesLocked && run.isLocked())
+                        : new RunReplacement(
+                                run.position(),
+                                fingerprint,
+                                successor,
+                                takesLocked && run.isLocked(),
+                                run.exposed().seal()))
                 .toList();
     }
 }

@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.health.secrecy;
 
 import io.coffer.common.metadata.rewrite.ReencryptionProgress;
 import io.coffer.common.unit.DataSize;
-import io.coffer.gateway.api.admin.route.Times;
 
 /** The state of encrypting old objects again after the last renewal. */
 public record ReencryptionStatus(ReencryptionProgress progress, boolean paused) {
@@ -35,7 +34,7 @@ public record ReencryptionStatus(ReencryptionProgress progress, boolean paused) 
             case LEFT_IN_TIERS ->
                 "old objects have new data keys, except " + size(progress.tierBytes())
                         + " in remote tiers until 'coffer admin tier recall' fetches them";
-            case DONE -> "old objects have new data keys since " + Times.text(progress.finishedMillis());
+            case DONE -> "old objects have new data keys";
         };
     }
 
