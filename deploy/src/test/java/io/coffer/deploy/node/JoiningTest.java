@@ -14,14 +14,18 @@ import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
+import io.coffer.deploy.config.NodeConfig;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.join.FirstMetaserver;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +71,35 @@ final class JoiningTest {
             cluster.stopLast();
             cluster.startMetaserver("third", token, true);
         }
+    }
+
+    /** The running cluster stands for the renewed one, and then for an intruder who has the former authority. */
+    @Test
+    void aConfiguredTokenLeadsOnlyToALaterAuthority(@TempDir Path directory) throws Exception {
+        try (SmallCluster cluster = new SmallCluster(directory)) {
+            NodeIdentity meta = NodeIdentity.load(RealFileSystem.at(directory.resolve("meta/keys")))
+                    .orElseThrow();
+            NodeConfig config = cluster.node("other", cluster.token("metaserver"));
+            NodeIdentity leftOut = identityAt(Instant.now().minus(Duration.ofDays(1)), meta.cluster(), config);
+            NodeIdentity renewed = identityAt(Instant.now().plus(Duration.ofDays(1)), meta.cluster(), config);
+            NodeIdentity stranger =
+                    identityAt(Instant.now().minus(Duration.ofDays(1)), new ClusterId(new UUID(1, 1)), config);
+
+            assertThat(Readmission.configuredToken(config, leftOut)).isPresent();
+            assertThat(Readmission.configuredToken(config, renewed)).isEmpty();
+            assertThat(Readmission.configuredToken(config, stranger)).isEmpty();
+            assertThat(ConfiguredToken.isForeign(config, renewed)).isFalse();
+            assertThat(ConfiguredToken.isForeign(config, stranger)).isTrue();
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .until(new LeftOutWatch(() -> true, () -> leftOut, config::metaservers)::getAsBoolean);
+        }
+    }
+
+    private static NodeIdentity identityAt(Instant made, ClusterId cluster, NodeConfig config) throws Exception {
+        SecureRandom random = new SecureRandom();
+        return new FirstMetaserver(config.keys(), CertificateAuthority.NODE_LIFE, WallClock.SYSTEM, random)
+                .identity(CertificateAuthority.make(cluster, made, random), List.of("localhost"));
     }
 
     /** A second system group of the same cluster would accept writes, and lose them when the others reach it. */

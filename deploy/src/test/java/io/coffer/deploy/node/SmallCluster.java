@@ -388,7 +388,7 @@ final class SmallCluster implements AutoCloseable {
                 defaults.given());
     }
 
-    private NodeConfig node(String name, String token) {
+    NodeConfig node(String name, String token) {
         return new NodeConfig(
                 name,
                 "site/rack/" + name,

@@ -76,13 +76,16 @@ final class RenewedHostsTest extends RecoveryHosts {
                 .contains("this recovery key does not open", "--skip-later-backup");
         assertThat(attempt(leftOut, List.of(), "--yes").err()).contains("needs --key-file", "--skip-later-backup");
 
-        assertThat(recover(hosts.getFirst(), hosts.subList(1, 3)))
+        String report = recover(hosts.getFirst(), hosts.subList(1, 3));
+        assertThat(report)
                 .contains("coffer admin secrets renew --trust store-1,store-2,store-3")
                 .doesNotContain("work again");
         awaitWhole(6);
         assertThat(authorityOf(hosts.getFirst(), "metaserver")).isEqualTo(renewed);
         hosts.forEach(this::hasTheSecretsOfTheFirst);
-        assertThat(ask("secrets", "status").path("renewed").asString()).isNotEmpty();
+        // The first backup under the new key is taken before the last steps of the renewal.
+        assertThat(ask("secrets", "status").path("renewed").asString().isEmpty())
+                .isEqualTo(report.contains("had not finished in this state"));
     }
 
     @Test

@@ -72,6 +72,11 @@ class AddressSignalFormatTest {
         assertThat(after(Duration.ZERO, signal)).isEqualTo(line(82));
         serving = true;
         assertThat(after(Duration.ofSeconds(1), signal)).isEqualTo(line(132));
+        signal.standAsideWhile(() -> !serving);
+        serving = false;
+        assertThat(after(Duration.ZERO, signal)).as("a host that was left out").isEmpty();
+        serving = true;
+        assertThat(after(Duration.ofSeconds(1), signal)).isEqualTo(line(132));
         signal.close();
         assertThat(after(Duration.ofSeconds(1), signal)).isEmpty();
     }
