@@ -16,6 +16,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
@@ -213,23 +214,37 @@ public final class CertificateAuthority {
      * @return both in PEM, to be sealed before they are stored
      */
     public byte[] issueShared(List<String> hosts, Instant now) throws GeneralSecurityException, IOException {
+        return issueShared(hosts, now, AUTHORITY_LIFE.multipliedBy(2));
+    }
+
+    /** The same for a certificate that ends after this time at the latest. */
+    public byte[] issueShared(List<String> hosts, Instant now, Duration life)
+            throws GeneralSecurityException, IOException {
+        Instant end = Collections.min(
+                List.of(now.plus(life), certificate.getNotAfter().toInstant()));
         KeyPair keys = newKeys(random);
         GeneralNames names =
                 new GeneralNames(hosts.stream().map(PermittedNames::name).toArray(GeneralName[]::new));
-        var builder = leaf(
-                keys.getPublic(),
-                new X500Name(new RDN[0]),
-                names,
-                now.minus(BACKDATED),
-                certificate.getNotAfter().toInstant());
+        var builder = leaf(keys.getPublic(), new X500Name(new RDN[0]), names, now.minus(BACKDATED), end);
         builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
         return new Pem(keys.getPrivate(), List.of(sign(builder, key))).encode();
     }
 
-    /** Whether a certificate comes from {@link #issueShared} of a cluster's authority. Those of nodes are renewed regularly. */
+    /** Whether a certificate comes from {@link #issueShared} of a cluster's authority. Release 0.5.0 gave those a subject. */
     public static boolean isShared(X509Certificate issued) {
-        return issued.getSubjectX500Principal().getName().isEmpty()
+        return List.of("", "CN=shared address")
+                        .contains(issued.getSubjectX500Principal().getName())
                 && SUBJECT.matcher(issued.getIssuerX500Principal().getName()).matches();
+    }
+
+    /** Whether clients may pin a certificate, because it is a shared one that is not renewed every year. */
+    public static boolean isLasting(X509Certificate issued) {
+        return isShared(issued)
+                && Duration.between(
+                                        issued.getNotBefore().toInstant(),
+                                        issued.getNotAfter().toInstant())
+                                .compareTo(BACKDATED.plus(NODE_LIFE))
+                        > 0;
     }
 
     /** The certificate in a result of {@link #issueShared}. */

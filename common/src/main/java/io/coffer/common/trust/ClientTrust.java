@@ -23,19 +23,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The public facts by which clients recognise a store. A renewal leaves them alone, and a <em>switch</em> ends the overlap that follows it. Layout:
  * {@code docs/internals/formats/client-trust.md}.
  *
  * @param authorities the one that signs the certificates for clients, followed by its successor during an overlap; empty on a single node
+ * @param keepsCombined whether gateways still present the one shared certificate of release 0.5.0, which clients may have pinned and no root verifies
  * @param switchWanted whether the leader is asked to end the overlap of the authorities
  * @param keyPosition the position of the version of the cluster key from which the default host keys of SFTP follow
  * @param keyMillis the time at which that position last changed, before which self-signed certificates are outdated; 0 if it never has
  */
 public record ClientTrust(
-        List<ConstrainedAuthority> authorities, boolean switchWanted, int keyPosition, long keyMillis) {
-    public static final ClientTrust NONE = new ClientTrust(List.of(), false, 0, 0);
+        List<ConstrainedAuthority> authorities,
+        boolean keepsCombined,
+        boolean switchWanted,
+        int keyPosition,
+        long keyMillis) {
+    public static final ClientTrust NONE = new ClientTrust(List.of(), false, false, 0, 0);
 
     public ClientTrust {
         authorities = List.copyOf(authorities);
@@ -59,8 +65,10 @@ public record ClientTrust(
 
     /** The content of {@code ca.pem}; empty on a single node, and until the leader has issued a root. */
     public String roots() {
-        return ConstrainedAuthority.pem(
-                authorities.stream().flatMap(one -> one.roots().stream()).toList());
+        return ConstrainedAuthority.pem(Stream.concat(
+                        authorities.stream().flatMap(one -> one.roots().stream()),
+                        authorities.stream().limit(keepsCombined ? 1 : 0).map(ConstrainedAuthority::certificate))
+                .toList());
     }
 
     /** Appends the chain to a key and its certificate. Empty if no root verifies that certificate. */
@@ -76,6 +84,11 @@ public record ClientTrust(
 
     public boolean hasFormerAuthority() {
         return authorities.size() > 1;
+    }
+
+    /** Whether a switch has certificates of the cluster to replace. */
+    public boolean hasFormerCertificates() {
+        return hasFormerAuthority() || keepsCombined;
     }
 
     /** Whether the host keys and self-signed certificates are older than the last renewal of the cluster key. */
@@ -99,13 +112,22 @@ public record ClientTrust(
     /** Changes the keys at once, and asks the leader to change the authority. */
     public ClientTrust switching(ClusterKey key, long nowMillis) {
         return new ClientTrust(
-                authorities, hasFormerAuthority(), sealingPosition(key), hasFormerKeys(key) ? nowMillis : keyMillis);
+                authorities,
+                keepsCombined,
+                hasFormerCertificates(),
+                sealingPosition(key),
+                hasFormerKeys(key) ? nowMillis : keyMillis);
     }
 
     /** The wish for a switch ends when an authority comes or goes. */
     public ClientTrust with(List<ConstrainedAuthority> next) {
         boolean same = certificatesOf(next).equals(certificatesOf(authorities));
-        return new ClientTrust(next, switchWanted && same, keyPosition, keyMillis);
+        return new ClientTrust(next, keepsCombined, switchWanted && same, keyPosition, keyMillis);
+    }
+
+    public ClientTrust keepingCombined(boolean keeps) {
+        return new ClientTrust(
+                authorities, keeps, switchWanted && (keeps || hasFormerAuthority()), keyPosition, keyMillis);
     }
 
     private static List<X509Certificate> certificatesOf(List<ConstrainedAuthority> authorities) {
@@ -113,7 +135,8 @@ public record ClientTrust(
     }
 
     public ByteBuffer encode() {
-        StringBuilder text = new StringBuilder(switchWanted + "\t" + keyPosition + "\t" + keyMillis + "\n");
+        StringBuilder text =
+                new StringBuilder(switchWanted + "\t" + keyPosition + "\t" + keyMillis + "\t" + keepsCombined + "\n");
         for (ConstrainedAuthority authority : authorities) {
             text.append(text(authority.certificate()));
             authority
@@ -143,6 +166,7 @@ public record ClientTrust(
             }
             return new ClientTrust(
                     authorities,
+                    Boolean.parseBoolean(head[3]),
                     Boolean.parseBoolean(head[0]),
                     Integer.parseUnsignedInt(head[1]),
                     Long.parseLong(head[2]));

@@ -27,13 +27,13 @@ final class ClientTrustFormatTest {
                 new ConstrainedAuthority(former, List.of()).permitting(List.of(List.of("store-1")), random);
         ConstrainedAuthority.Grant grant = granted.grants().getFirst();
         ClientTrust trust = new ClientTrust(
-                List.of(granted, new ConstrainedAuthority(next, List.of())), true, 2, 1_700_000_000_000L);
-        String text = "true\t2\t1700000000000\n%s\t%s\t%s\n%s\n"
+                List.of(granted, new ConstrainedAuthority(next, List.of())), false, true, 2, 1_700_000_000_000L);
+        String text = "true\t2\t1700000000000\tfalse\n%s\t%s\t%s\n%s\n"
                 .formatted(base64(former), base64(grant.intermediate()), base64(grant.root()), base64(next));
 
         assertThat(StandardCharsets.US_ASCII.decode(trust.encode()).toString()).isEqualTo(text);
         assertThat(ClientTrust.decode(StandardCharsets.US_ASCII.encode(text))).isEqualTo(trust);
-        assertThat(ClientTrust.decode(StandardCharsets.US_ASCII.encode("false\t0\t0\n")))
+        assertThat(ClientTrust.decode(StandardCharsets.US_ASCII.encode("false\t0\t0\tfalse\n")))
                 .isEqualTo(ClientTrust.NONE);
     }
 
@@ -47,7 +47,7 @@ final class ClientTrustFormatTest {
         assertThat(ClientTrust.NONE.versionIn(renewed)).isEqualTo(first);
 
         ClientTrust switched = ClientTrust.NONE.switching(renewed, 5).switching(renewed, 6);
-        assertThat(switched).isEqualTo(new ClientTrust(List.of(), false, 1, 5));
+        assertThat(switched).isEqualTo(new ClientTrust(List.of(), false, false, 1, 5));
         assertThat(switched.versionIn(renewed)).isEqualTo(renewed.newest());
     }
 }

@@ -105,6 +105,7 @@ public final class AuthorityDocument {
                                                 .filter(one -> one.certificate().equals(signer)),
                                         Stream.of(new ConstrainedAuthority(next.certificate(), List.of())))
                                 .toList(),
+                        trust.keepsCombined(),
                         false,
                         trust.keyPosition(),
                         trust.keyMillis()));

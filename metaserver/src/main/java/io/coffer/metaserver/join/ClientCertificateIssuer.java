@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Issues the certificates that gateways present to clients: one for each gateway's host, for the shared name, and for each shared address. Clients may pin them,
- * so only a switch replaces them. Until then the former authority signs them, if there is one. It also keeps the roots in {@link ClientTrust} in step with the
+ * Issues the certificates that gateways present to clients: one for each gateway's host, for the shared name, and for each shared address. Clients may pin the
+ * shared ones, so only a switch replaces those. Until then the former authority signs them, if there is one. It also keeps the roots in {@link ClientTrust} in step with the
  * hosts. Thread-safe.
  */
 public final class ClientCertificateIssuer {
@@ -50,6 +50,9 @@ public final class ClientCertificateIssuer {
 
     /** The time before the former authority's expiry at which the leader switches by itself. */
     private static final Duration LAST_SWITCH = Duration.ofDays(30);
+
+    /** The certificate of a gateway's host lasts as long as that of a node, because macOS refuses one of more than 825 days. */
+    private static final Duration RENEWED_BEFORE = CertificateAuthority.NODE_LIFE.dividedBy(3);
 
     private final TimedCalls<MetadataUnavailableException> calls;
     private final NamedValue<ClientTrust, MetadataUnavailableException> trust;
@@ -105,16 +108,41 @@ public final class ClientCertificateIssuer {
         }
         Map<String, List<String>> wanted = ClientTrust.certificates(shared, map.get());
         switchIfDue();
-        trust.update(known -> permitting(known, List.copyOf(wanted.values())));
+        trust.update(known -> permitting(known, List.copyOf(wanted.values()))
+                .keepingCombined(known.keepsCombined() || hasCombined()));
         Authorities authorities = authorities();
         for (Map.Entry<String, List<String>> one : wanted.entrySet()) {
             cover(one.getKey(), one.getValue(), authorities.signer());
         }
-        NamedValue.ofBytes(calls, ValueNames.SHARED_CERTIFICATE).update(_ -> ByteBuffer.allocate(0));
+        dropCombinedIfDue(authorities.signer());
         // The former roots go last, so that the command for a switch sees their end only when all certificates are new.
         trust.update(known -> authorities.certificates().equals(authorities().certificates())
-                ? withoutOthers(known, authorities)
+                ? withoutOthers(known, authorities).keepingCombined(hasCombined())
                 : known);
+    }
+
+    private boolean hasCombined() throws MetadataUnavailableException {
+        return read(ValueNames.SHARED_CERTIFICATE).value().hasRemaining();
+    }
+
+    /** The shared certificate of release 0.5.0 stays until a switch, because clients may have pinned it. */
+    private void dropCombinedIfDue(CertificateAuthority signer)
+            throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
+        NamedValue.Stored<ByteBuffer> combined = read(ValueNames.SHARED_CERTIFICATE);
+        if (combined.value().hasRemaining()
+                && (isSwitchWanted() || !covers(ValueNames.SHARED_CERTIFICATE, combined.value(), List.of(), signer))) {
+            var _ = NamedValue.ofBytes(calls, ValueNames.SHARED_CERTIFICATE)
+                    .replace(combined.revision(), ByteBuffer.allocate(0));
+        }
+    }
+
+    private boolean isSwitchWanted() throws MetadataUnavailableException {
+        return trust.read().value().switchWanted()
+                && Renewal.stored(calls)
+                        .read()
+                        .value()
+                        .filter(Renewal::isRunning)
+                        .isEmpty();
     }
 
     /** Drops the former authority with its key, if the operator has asked for that or it is about to expire. */
@@ -124,13 +152,7 @@ public final class ClientCertificateIssuer {
             return;
         }
         Instant expiry = authorities.signer().certificate().getNotAfter().toInstant();
-        boolean isDue = clock.now().plus(LAST_SWITCH).isAfter(expiry)
-                || (trust.read().value().switchWanted()
-                        && Renewal.stored(calls)
-                                .read()
-                                .value()
-                                .filter(Renewal::isRunning)
-                                .isEmpty());
+        boolean isDue = clock.now().plus(LAST_SWITCH).isAfter(expiry) || isSwitchWanted();
         if (isDue
                 && NamedValue.ofBytes(calls, ValueNames.FORMER_AUTHORITY)
                         .replace(authorities.formerRevision(), ByteBuffer.allocate(0))) {
@@ -176,8 +198,10 @@ public final class ClientCertificateIssuer {
         if (covers(name, known.value(), hosts, current)) {
             return;
         }
-        if (NamedValue.ofBytes(calls, name)
-                .replace(known.revision(), sealer.seal(name, current.issueShared(hosts, clock.now())))) {
+        byte[] issued = name.startsWith(ValueNames.GATEWAY_CERTIFICATE)
+                ? current.issueShared(hosts, clock.now(), CertificateAuthority.NODE_LIFE)
+                : current.issueShared(hosts, clock.now());
+        if (NamedValue.ofBytes(calls, name).replace(known.revision(), sealer.seal(name, issued))) {
             LOG.info("issued the certificate for clients of {}", String.join(", ", hosts));
         } else {
             cover(name, hosts, current);
@@ -190,8 +214,13 @@ public final class ClientCertificateIssuer {
             return false;
         }
         byte[] issued = sealer.open(name, sealed);
+        X509Certificate certificate = CertificateAuthority.certificateOf(issued);
+        Instant end = certificate.getNotAfter().toInstant();
+        boolean endsSoon = clock.now().plus(RENEWED_BEFORE).isAfter(end)
+                && end.isBefore(signer.certificate().getNotAfter().toInstant());
         // The name of any other value tells its hosts.
-        return CertificateAuthority.isSigned(CertificateAuthority.certificateOf(issued), signer.certificate())
+        return !endsSoon
+                && CertificateAuthority.isSigned(certificate, signer.certificate())
                 && (!name.equals(ValueNames.SHARED_CERTIFICATE)
                         || CertificateAuthority.hostsOf(issued).containsAll(hosts));
     }
@@ -200,6 +229,7 @@ public final class ClientCertificateIssuer {
     public void reseal() throws MetadataUnavailableException, RefusedException, GeneralSecurityException {
         reseal(ValueNames.AUTHORITY, AuthorityDocument.SEALED_OF);
         reseal(ValueNames.FORMER_AUTHORITY, AuthorityDocument.SEALED_OF);
+        reseal(ValueNames.SHARED_CERTIFICATE, ValueNames.SHARED_CERTIFICATE);
         for (String name : ClientTrust.certificates(
                         SharedAddresses.stored(calls).read().value(), map.get())
                 .keySet()) {
@@ -210,12 +240,12 @@ public final class ClientCertificateIssuer {
     private void reseal(String name, String owner)
             throws MetadataUnavailableException, RefusedException, GeneralSecurityException {
         NamedValue.ofBytes(calls, name)
-                .update(stored -> !stored.hasRemaining() || isSealedAnew(owner, stored)
+                .update(stored -> !stored.hasRemaining() || isCurrent(owner, stored)
                         ? stored
                         : sealer.seal(owner, sealer.open(owner, stored)));
     }
 
-    private boolean isSealedAnew(String owner, ByteBuffer sealed) {
+    private boolean isCurrent(String owner, ByteBuffer sealed) {
         try {
             sealer.withoutFormerVersions().open(owner, sealed);
             return true;

@@ -136,7 +136,7 @@ final class ClientCertificateIssuerTest {
     }
 
     @Test
-    void theCombinedCertificateServesUntilTheUpgradeIsFinished() throws Exception {
+    void theCombinedCertificateServesUntilTheSwitch() throws Exception {
         document.store(first, Duration.ofMinutes(1));
         join(Node.Role.GATEWAY, "a.example.test:9000");
         issue(NAMED);
@@ -156,7 +156,34 @@ final class ClientCertificateIssuerTest {
         metadata.upgraded();
         issue(NAMED);
         certificate(OF_NAME).verify(first.certificate().getPublicKey());
+        String plain = ConstrainedAuthority.pem(List.of(first.certificate()));
+        assertThat(metadata.document(ValueNames.SHARED_CERTIFICATE)
+                        .orElseThrow()
+                        .revision())
+                .isEqualTo(2);
+        assertThat(trust().roots()).endsWith(plain).isNotEqualTo(plain);
+
+        askForSwitch();
+        issuer.issue();
         assertThat(value(ValueNames.SHARED_CERTIFICATE).remaining()).isZero();
+        assertThat(trust().roots()).doesNotContain(plain).isNotEmpty();
+        assertThat(trust().hasFormerCertificates() || trust().switchWanted()).isFalse();
+    }
+
+    @Test
+    void theCertificateOfAHostIsRenewedEveryYearAndASharedOneLasts() throws Exception {
+        found(first);
+        X509Certificate pinned = certificate(OF_NAME);
+        X509Certificate ofHost = certificate(OF_HOST);
+        assertThat(CertificateAuthority.isLasting(pinned)).isTrue();
+        assertThat(CertificateAuthority.isLasting(ofHost)).isFalse();
+
+        WallClock later =
+                () -> System.currentTimeMillis() + Duration.ofDays(250).toMillis();
+        new ClientCertificateIssuer(metadata, () -> map, key, later, random).issue();
+
+        assertThat(certificate(OF_NAME)).isEqualTo(pinned);
+        assertThat(certificate(OF_HOST).getNotAfter()).isAfter(ofHost.getNotAfter());
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class CertificateCommand extends Noun {
     @Command(
             name = "switch",
             description =
-                    "After a renewal, replace the certificates and SFTP host keys that clients see. First give clients the output of 'certificate authority'.")
+                    "After a renewal or an upgrade, replace the certificates and SFTP host keys that clients see. First give clients the output of 'certificate authority'.")
     int switchOver(@Mixin Confirmation confirmation) throws AdminFailure, InterruptedException {
         confirmation.ask(admin, "Clients that lack the new root or pin a former key will stop working. Switch now?");
         try (AdminClient client = admin.client()) {

@@ -4,6 +4,7 @@ import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.trust.ClientTrust;
 import io.coffer.gateway.core.error.RequestException;
@@ -70,8 +71,12 @@ public final class IssuedCertificates {
                 found.put(name, before.certificates.get(name));
             }
         }
-        if (!found.keySet().containsAll(names)) {
-            combined.ifPresent(pem -> found.put(ValueNames.SHARED_CERTIFICATE, new TlsIdentity(pem, pem)));
+        if (combined.isPresent()) {
+            // Clients may have pinned it, so it keeps its hosts until a switch.
+            for (String host : CertificateAuthority.hostsOf(combined.get())) {
+                found.remove(ValueNames.SHARED_HOST_CERTIFICATE + host);
+            }
+            found.put(ValueNames.SHARED_CERTIFICATE, new TlsIdentity(combined.get(), combined.get()));
         }
         Loaded next = new Loaded(trust, found);
         loaded = next;

@@ -67,6 +67,18 @@ final class SharedAddressRoutesTest extends AdminFixture {
                 .extracting(HostCertificate::label)
                 .containsExactly("shared address 192.0.2.100", "shared address s3.example.test");
         assertThat(watch.certificates().changes()).isOne();
+
+        String combined = ValueNames.SHARED_CERTIFICATE;
+        group.given()
+                .document(
+                        combined,
+                        sealer.sealer()
+                                .seal(combined, cluster.issueShared(List.of("s3.example.test"), clock.instant())));
+        var _ = watch.loadAndFollow(self);
+        assertThat(watch.certificates().shared())
+                .as("the certificate of release 0.5.0 keeps its hosts")
+                .extracting(HostCertificate::label)
+                .containsExactly("shared address", "shared address 192.0.2.100");
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.coffer.gateway.api.admin.setup;
 
 import io.coffer.common.address.SharedAddresses;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.renewal.Renewal;
 import io.coffer.common.rpc.CertificateAuthority;
@@ -42,7 +42,7 @@ public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier i
             boolean keys) {}
 
     record CertificatePins(
-            @Meaning("Whether the former authority is still in use.")
+            @Meaning("Whether clients still see certificates that a switch replaces.")
             boolean overlap,
 
             List<CertificatePin> pins) {}
@@ -64,7 +64,7 @@ public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier i
                                 "GetCertificatePins",
                                 "GET certificates/pins",
                                 Access.READ_ONLY,
-                                "Returns the fingerprints of the certificates that the cluster has issued for its gateways and shared addresses.")
+                                "Returns the fingerprints of the certificates that the cluster has issued for its shared name and addresses.")
                         .answers(CertificatePins.class, _ -> pins()),
                 Route.route(
                                 "SwitchCertificates",
@@ -102,14 +102,14 @@ public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier i
         ClientTrust before = value.read().value();
         requireNoRenewal();
         ClusterKey key = sealer.key();
-        if (before.awaitsSwitch(key)) {
+        if (before.awaitsSwitch(key) || before.keepsCombined()) {
             request.check().protectUnlessOnHost(Act.CHANGE_ENDPOINT, "the certificates for clients");
             value.update(now -> {
                 requireNoRenewal();
                 return now.switching(key, parts.clock().millis());
             });
         }
-        return new CertificateSwitch(before.hasFormerAuthority(), before.hasFormerKeys(key));
+        return new CertificateSwitch(before.hasFormerCertificates(), before.hasFormerKeys(key));
     }
 
     private void requireNoRenewal() throws AdminException, RequestException {
@@ -127,12 +127,10 @@ public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier i
 
     private CertificatePins pins() throws RequestException {
         MetadataService metadata = parts.metadata();
-        boolean overlap = ClientTrust.stored(metadata).read().value().hasFormerAuthority();
+        boolean overlap = ClientTrust.stored(metadata).read().value().hasFormerCertificates();
         List<CertificatePin> pins = new ArrayList<>();
         SharedAddresses shared = SharedAddresses.stored(metadata).read().value();
-        for (String name : ClientTrust.certificates(
-                        shared, metadata.read(new ClusterQuery.GetClusterMap()).map())
-                .keySet()) {
+        for (String name : ClientTrust.certificates(shared, ClusterMap.EMPTY).keySet()) {
             ByteBuffer sealed = NamedValue.ofBytes(metadata, name).read().value();
             if (sealed.hasRemaining()) {
                 pins.add(pin(name, sealed));

@@ -310,7 +310,7 @@ public record BackupTargetRoutes(
                 own == null ? null : addresses.certificateFrom(own, headers).orElse(null);
         // Until an upgrade is finished, a new address replaces the shared certificate.
         boolean lasts = presented != null
-                && CertificateAuthority.isShared(presented)
+                && CertificateAuthority.isLasting(presented)
                 && parts.metadata().hasReached(KnownVersions.RELEASE_0_6);
         return new ProgramLines.Endpoint(
                 addresses.s3(headers),

@@ -46,7 +46,7 @@ final class ProgramLines {
     }
 
     /**
-     * Proxmox and Veeam have only the trust store of the whole system, which they need until an upgrade is finished and they can pin. The name of the file
+     * Proxmox and Veeam have only the trust store of the whole system, which they need unless they can pin. The name of the file
      * depends only on the cluster, so that new roots replace earlier ones.
      */
     private static List<String> trusting(KeyPurpose program, X509Certificate authority, String roots) {
