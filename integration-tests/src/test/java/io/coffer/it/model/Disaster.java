@@ -46,12 +46,7 @@ final class Disaster {
         }
         String report = scene.deployment.restore(
                 scene.store,
-                List.of(
-                        "restore",
-                        scene.directory.resolve("backups").toString(),
-                        "--unencrypted",
-                        "--backup",
-                        backup.id()));
+                List.of("restore", backup.location().toString(), "--unencrypted", "--backup", backup.id()));
         scene.journal.note("operator: restores " + backup.id() + ", and reads:\n" + report);
         scene.journal.count("restore", true);
         scene.isRestored = true;

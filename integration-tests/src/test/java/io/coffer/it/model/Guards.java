@@ -1,7 +1,6 @@
 package io.coffer.it.model;
 
 import io.coffer.it.Authenticator;
-import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import java.time.Duration;
@@ -168,9 +167,9 @@ final class Guards {
         String signIn = JsonMapper.shared()
                 .writeValueAsString(Map.of(
                         "accessKey",
-                        StoreProcess.ACCESS_KEY,
+                        store.rootKey().accessKey(),
                         "secretKey",
-                        StoreProcess.SECRET_KEY,
+                        store.rootKey().secretKey(),
                         "oneTimeCode",
                         device.at(scene.clock.now())));
         long sessions = successes(race(

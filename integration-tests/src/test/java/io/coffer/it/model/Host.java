@@ -3,7 +3,6 @@ package io.coffer.it.model;
 import io.coffer.deploy.cli.cluster.Liveness;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.LoopFileSystem;
-import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +29,7 @@ final class Host implements AutoCloseable {
     final Path directory;
     final List<LoopFileSystem> disks = new ArrayList<>();
     final Map<String, String> environment;
-    final Store root;
+    volatile Store root;
     final AtomicInteger starts = new AtomicInteger();
     private List<String> arguments = List.of();
     private volatile @Nullable ProcessHandle process;
@@ -47,8 +46,20 @@ final class Host implements AutoCloseable {
         this.root = new Store(
                 URI.create("http://127.0.0.1:" + port),
                 URI.create("http://127.0.0.1:" + (port + 1)),
-                StoreProcess.ACCESS_KEY,
-                StoreProcess.SECRET_KEY);
+                RootKey.FIRST.accessKey(),
+                RootKey.FIRST.secretKey());
+    }
+
+    void signWith(RootKey key) {
+        Store former = root;
+        root = former.withKey(key.accessKey(), key.secretKey());
+        former.close();
+    }
+
+    /** Gives the later processes and commands another root key. */
+    void startWith(RootKey key) {
+        environment.put("COFFER_ROOT_ACCESS_KEY", key.accessKey());
+        environment.put("COFFER_ROOT_SECRET_KEY", key.secretKey());
     }
 
     /** Mounts a file system, and returns its root. */

@@ -1,5 +1,6 @@
 package io.coffer.it.model;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ final class Model {
      *
      * @param states for each key, the states that it may have had while the backup ran
      */
-    record Backup(String id, Instant time, Map<Key, Set<List<Version>>> states) {}
+    record Backup(String id, Path location, Instant time, Map<Key, Set<List<Version>>> states) {}
 
     /** Adds a bucket, in which each client has a folder with some keys. */
     Bucket add(Bucket bucket, int keysOfClient) {
@@ -159,9 +160,9 @@ final class Model {
     }
 
     /** @param id null if the backup has failed, or its outcome is unknown */
-    synchronized void endBackup(@Nullable String id, Instant now) {
+    synchronized void endBackup(@Nullable String id, Path location, Instant now) {
         if (id != null) {
-            backup = new Backup(id, now, Objects.requireNonNull(recording));
+            backup = new Backup(id, location, now, Objects.requireNonNull(recording));
             reasonToRelease = "";
             wasShortOfSpace = false;
             keys().forEach(key -> key.resent.clear());

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Rounds. Three clients, the operator and one fault work side by side. The fault then ends, and all promises are checked. Between rounds, an
  *       adoption starts, is given up or finishes. Each bucket with a recovery window also gets a view of that moment. After every second round a
  *       prefix is rolled back, and compared with the view. These rollbacks take turns in running on full disks and in being undone. If the previous
- *       release has founded the store, one round begins with the end of its {@link Upgrade}.
+ *       release has founded the store, one round begins with the end of its {@link Upgrade}. During one round, {@link Renewals} replaces the
+ *       secrets.
  *   <li>Background work. Every bucket is converted. Moves, conversions, drains, rewraps and repair must finish, and the promises are checked again.
  *   <li>Disaster. A cluster loses all system disks but that of one metaserver, and is recovered. Then, in three runs of four, all metadata are
  *       destroyed and the last backup is restored.
@@ -53,12 +54,16 @@ final class ModelRun {
     private final Checks checks;
     private final Operator operator;
     private final Faults faults;
+    private final Recoveries recoveries;
+    private final Renewals renewals;
     private final List<Client> clients;
 
     private ModelRun(Scene scene, long seed, SshClient ssh) {
         this.scene = scene;
         this.random = new Random(new SplittableRandom(seed + scene.deployment.firstSeed).nextLong());
         this.checks = new Checks(scene);
+        this.recoveries = new Recoveries(scene, checks);
+        this.renewals = new Renewals(scene, recoveries, new SplittableRandom(seed).nextLong());
         this.operator = new Operator(scene, random.nextLong());
         this.faults = new Faults(scene, random.nextLong());
         this.clients = IntStream.range(0, Model.CLIENTS)
@@ -90,7 +95,6 @@ final class ModelRun {
         Random setup = new Random(random.nextLong());
         scene.start(setup);
 
-        Recoveries recoveries = new Recoveries(scene, checks);
         if (scene.store.isCluster()) {
             recoveries.storeKey();
         }
@@ -98,10 +102,14 @@ final class ModelRun {
         clients.forEach(client -> setup.longs(REQUESTS_OF_CLIENT).forEach(client::act));
         int backupRound = random.nextInt(1, rounds);
         scene.upgrade.plan(random, rounds);
+        int renewalRound = renewals.chooseRound(rounds, backupRound);
         for (int round = 0; round < rounds; round++) {
             scene.moves.beginNext(new Random(random.nextLong()));
             scene.upgrade.beforeRound(round);
-            playRound(round == backupRound);
+            if (round == backupRound) {
+                renewals.awaitReencryption();
+            }
+            playRound(round == backupRound, round == renewalRound);
             scene.views.markPresent();
             if (round % 2 == 1) {
                 scene.rollbacks.play(setup, checks, faults, round % 4 == 3);
@@ -112,6 +120,7 @@ final class ModelRun {
         operator.changeClass();
         operator.convertAll();
         scene.upgrade.complete();
+
         checks.backgroundWork();
         checks.afterRound();
         checks.usageRecords();
@@ -134,7 +143,7 @@ final class ModelRun {
         scene.lockMode = Lock.COMPLIANCE;
         scene.views.setWindows(Views.LONG_WINDOW);
         scene.views.markPresent();
-        playRound(false);
+        playRound(false, false);
         scene.views.markPresent();
         if (scene.store.isCluster()) {
             recoveries.loseAllSystemDisks(setup);
@@ -158,7 +167,7 @@ final class ModelRun {
      *
      * @param beginsWithBackup whether the operator and the fault wait for a backup, which a step of the clock would fail
      */
-    private void playRound(boolean beginsWithBackup) throws Exception {
+    private void playRound(boolean beginsWithBackup, boolean renews) throws Exception {
         scene.journal.note("a round begins");
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             List<Future<@Nullable Void>> actors = new ArrayList<>();
@@ -172,6 +181,12 @@ final class ModelRun {
             for (String route : Operator.LONG_ANSWERS) {
                 actors.add(threads.submit(() -> operator.readLongAnswer(route), null));
             }
+            if (renews) {
+                actors.add(threads.submit(() -> {
+                    renewals.play();
+                    return null;
+                }));
+            }
             long faultSeed = random.nextLong();
             actors.add(threads.submit(() -> {
                 faults.cause(faultSeed);
@@ -180,6 +195,9 @@ final class ModelRun {
             for (Future<@Nullable Void> actor : actors) {
                 actor.get();
             }
+        }
+        if (renews) {
+            renewals.finish();
         }
         faults.noteShortage();
         checks.afterRound();

@@ -1,6 +1,7 @@
 package io.coffer.it.model;
 
 import io.coffer.it.store.RawResponse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -308,15 +309,12 @@ final class Operator {
     /** The model keeps the last complete backup. */
     void backUp() {
         action = "backup";
+        Path location = scene.backups;
         scene.model.beginBackup();
         RawResponse ordered = order(
                 "POST",
                 "backup",
-                Map.of(
-                        "location",
-                        scene.directory.resolve("backups").toString(),
-                        "takeOver",
-                        scene.isRestored || scene.isRecovered));
+                Map.of("location", location.toString(), "takeOver", scene.isRestored || scene.isRecovered));
         String id = null;
         if (ordered.status() < 300) {
             JsonNode job = Site.json(ordered).path("job");
@@ -335,7 +333,7 @@ final class Operator {
                     ? last.get().path("id").asString()
                     : null;
         }
-        scene.model.endBackup(id, scene.clock.now());
+        scene.model.endBackup(id, location, scene.clock.now());
     }
 
     private void letTimePass() {

@@ -50,6 +50,9 @@ enum Promise {
     JOBS("Once the faults have ended, background work finishes and the store is healthy"),
     /** Plaintext in a remote tier stays there. */
     ENCRYPTION("After an upgrade, every old object on the disks is encrypted"),
+    /** All other promises hold across it, and later recoveries take its recovery key. */
+    RENEWAL("A renewal ends the former root key and sessions, and it and the encryption under new data keys finish"),
+
     CLASSES("Every member of a volume ends on a disk of the volume's class"),
     /**
      * Each key has a state that it had during the backup. A version may be lost only if it was deleted since, and the backup is old, or space was

@@ -39,6 +39,10 @@ final class Recoveries {
     void storeKey() throws IOException {
         String key = store.admin("POST", "recovery-key", Map.of()).path("key").asString();
         store.admin("POST", "recovery-key/confirm", Map.of("key", key));
+        replaceKey(key);
+    }
+
+    void replaceKey(String key) throws IOException {
         Files.writeString(keyFile, key);
     }
 

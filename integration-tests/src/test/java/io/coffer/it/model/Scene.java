@@ -45,12 +45,16 @@ final class Scene implements AutoCloseable {
     /** The mode of new retentions. Versions in compliance mode can never be deleted, so they come last. */
     volatile String lockMode = Lock.GOVERNANCE;
 
+    /** The location of the next backup. A renewal needs a new one. */
+    volatile Path backups;
+
     volatile boolean isRestored;
     volatile boolean isRecovered;
 
     Scene(Deployment deployment, boolean isUpgraded, Path directory) throws IOException {
         this.deployment = deployment;
         this.directory = directory;
+        backups = directory.resolve("backups");
         journal = new Journal(directory.resolve("journal"));
         clock = new SteppedClock(directory.resolve("clock"));
         store = new Site("store", clock);
@@ -102,9 +106,9 @@ final class Scene implements AutoCloseable {
                         "endpoint",
                         other.hosts.getFirst().root.endpoint().toString(),
                         "accessKey",
-                        StoreProcess.ACCESS_KEY,
+                        other.rootKey().accessKey(),
                         "secretKey",
-                        StoreProcess.SECRET_KEY));
+                        other.rootKey().secretKey()));
     }
 
     private void createBuckets(Random random) {

@@ -2,7 +2,6 @@ package io.coffer.it.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -171,11 +170,12 @@ final class SftpCalls implements AutoCloseable {
     }
 
     private SftpClient logIn(Site site) throws IOException {
+        RootKey root = site.rootKey();
         ClientSession session = ssh.connect(
-                        StoreProcess.ACCESS_KEY, "127.0.0.1", site.anyHost().sftpPort())
+                        root.accessKey(), "127.0.0.1", site.anyHost().sftpPort())
                 .verify(Waits.PATIENCE)
                 .getSession();
-        session.addPasswordIdentity(StoreProcess.SECRET_KEY);
+        session.addPasswordIdentity(root.secretKey());
         session.auth().verify(Waits.PATIENCE);
         return SftpClientFactory.instance().createSftpClient(session);
     }

@@ -15,6 +15,8 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,6 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class Site implements AutoCloseable {
     /** The status of a request that got no answer. */
     static final int NO_ANSWER = 599;
+
+    private static final Pattern ENDED_KEY = Pattern.compile("InvalidAccessKeyId|of this request has ended");
 
     final String name;
     final List<Host> hosts = new ArrayList<>();
@@ -33,9 +37,55 @@ final class Site implements AutoCloseable {
     /** The remote tiers of such a site keep their plaintext. */
     volatile boolean wasUpgraded;
 
+    private volatile RootKey rootKey = RootKey.FIRST;
+
+    /** The root key of a renewal that is under way. */
+    private volatile @Nullable RootKey expected;
+
     Site(String name, SteppedClock clock) {
         this.name = name;
         this.clock = clock;
+    }
+
+    RootKey rootKey() {
+        return rootKey;
+    }
+
+    /** The requests change to this key when the present one is refused. */
+    void expect(RootKey key) {
+        expected = key;
+    }
+
+    /** Call it while no request and no fault is under way. From then on, no refusal of the root key is excused. */
+    void completeKeyChange() {
+        RootKey key = Objects.requireNonNull(expected);
+        signWith(key);
+        hosts.forEach(host -> host.startWith(key));
+        expected = null;
+    }
+
+    private synchronized void signWith(RootKey key) {
+        if (!key.equals(rootKey)) {
+            hosts.forEach(host -> host.signWith(key));
+            rootKey = key;
+        }
+    }
+
+    /** While the root key changes, its refusal counts as a passing failure. The answer to a HEAD does not tell its cause. */
+    private RawResponse excuseKeyChange(RawResponse answer) {
+        RootKey next = expected;
+        if (next == null || answer.status() != 403) {
+            return answer;
+        }
+        boolean hasEnded = ENDED_KEY.matcher(answer.text()).find();
+        if (hasEnded) {
+            signWith(next);
+        }
+        return hasEnded || answer.body().length == 0 ? new RawResponse(NO_ANSWER, List.of(), answer.body()) : answer;
+    }
+
+    boolean isChangingKey() {
+        return expected != null;
     }
 
     boolean isCluster() {
@@ -60,7 +110,7 @@ final class Site implements AutoCloseable {
         for (int i = 0; i < headers.size(); i += 2) {
             request.header(headers.get(i), headers.get(i + 1));
         }
-        return send(request);
+        return excuseKeyChange(send(request));
     }
 
     RawResponse send(String method, String target, String document, String... headers) {
@@ -114,8 +164,8 @@ final class Site implements AutoCloseable {
     /** Sends a request to the admin API once. */
     RawResponse tryAdmin(String method, String route, Map<String, ?> document) {
         RawRequest request = anyHost().root.admin(method, "/v1/" + route);
-        return send(
-                document.isEmpty() ? request : request.body(JsonMapper.shared().writeValueAsString(document)));
+        return excuseKeyChange(send(
+                document.isEmpty() ? request : request.body(JsonMapper.shared().writeValueAsString(document))));
     }
 
     RawResponse insistAdmin(String method, String route, Map<String, ?> document) {

@@ -1,6 +1,5 @@
 package io.coffer.it.model;
 
-import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
 import java.io.IOException;
 import java.net.URI;
@@ -16,12 +15,15 @@ final class SwiftCalls implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     RawResponse send(String method, Key key, byte[] body, String... headers) {
+        Site site = key.bucket.site;
+        RootKey root = site.rootKey();
         try {
-            HttpResponse<byte[]> login = send(
-                    HttpRequest.newBuilder(key.bucket.site.anyHost().swift().resolve("/auth/v1.0"))
-                            .headers("X-Auth-User", StoreProcess.ACCESS_KEY, "X-Auth-Key", StoreProcess.SECRET_KEY));
+            HttpResponse<byte[]> login =
+                    send(HttpRequest.newBuilder(site.anyHost().swift().resolve("/auth/v1.0"))
+                            .headers("X-Auth-User", root.accessKey(), "X-Auth-Key", root.secretKey()));
             if (login.statusCode() != 200) {
-                return new RawResponse(login.statusCode(), List.of(), login.body());
+                boolean isExplained = login.statusCode() == 401 && site.isChangingKey();
+                return new RawResponse(isExplained ? Site.NO_ANSWER : login.statusCode(), List.of(), login.body());
             }
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(
                             login.headers().firstValue("X-Storage-Url").orElseThrow() + key.path()))

@@ -41,6 +41,11 @@ final class Upgrade {
         }
     }
 
+    /** The first round in which the store has the newest cluster version. */
+    int firstFinishedRound() {
+        return Math.max(0, finishingRound);
+    }
+
     void beforeRound(int round) {
         if (round == finishingRound) {
             finish();

@@ -35,6 +35,7 @@ final class OfficeBackups implements AutoCloseable {
     private final AtomicInteger runs = new AtomicInteger();
     private CountDownLatch stopping = new CountDownLatch(0);
     private FutureTask<Void> loop;
+    private TargetKey veeamKey;
     private S3Client veeamClient;
 
     OfficeBackups(Rack rack) {
@@ -52,8 +53,19 @@ final class OfficeBackups implements AutoCloseable {
                 . ./office.env
                 export -p | grep -E ' (RESTIC|AWS|SSL)_' > client.env
                 """);
+        veeamKey = TargetKey.in(veeamLines);
+        connectVeeam(authority);
+    }
+
+    /** Gives both programs other certificates to trust, while they are stopped. */
+    void trust(String authority) throws Exception {
+        rack.office.sh(". ./client.env; tee ca.pem \"$RESTIC_CACERT\" <<< '" + authority + "'");
+        connectVeeam(authority);
+    }
+
+    private void connectVeeam(String authority) throws Exception {
         closeClient();
-        veeamClient = TargetKey.in(veeamLines).client(rack, authority);
+        veeamClient = veeamKey.client(rack, authority);
     }
 
     /** Returns after the first run. */

@@ -139,6 +139,14 @@ final class Rack implements AutoCloseable {
         }
     }
 
+    /** The access key and the secret in a file among the keys of a host's metaserver. */
+    List<String> keyIn(int number, String file) throws IOException, InterruptedException {
+        return host(number)
+                .sh("awk '{print $2}' /var/lib/coffer/metaserver/keys/" + file)
+                .lines()
+                .toList();
+    }
+
     /** The hosts that have the shared address. */
     List<Integer> holders() throws IOException, InterruptedException {
         List<Integer> holders = new ArrayList<>();

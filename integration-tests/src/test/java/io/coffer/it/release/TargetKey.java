@@ -11,9 +11,11 @@ import java.util.regex.Pattern;
 import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** The key in the lines that {@code backup-target} prints for restic or Veeam. */
 record TargetKey(String accessKey, String secretKey) {
@@ -34,6 +36,16 @@ record TargetKey(String accessKey, String secretKey) {
 
     /** A client of the shared name with the SDK's default retries, which trusts only this authority. */
     S3Client client(Rack rack, String authority) throws IOException, GeneralSecurityException {
+        return builder(rack, authority).build();
+    }
+
+    S3Client clientWithoutRetries(Rack rack, String authority) throws IOException, GeneralSecurityException {
+        return builder(rack, authority)
+                .overrideConfiguration(client -> client.retryStrategy(AwsRetryStrategy.doNotRetry()))
+                .build();
+    }
+
+    private S3ClientBuilder builder(Rack rack, String authority) throws IOException, GeneralSecurityException {
         TrustManager[] trust = Trust.ofPem(authority.getBytes(StandardCharsets.US_ASCII))
                 .factory()
                 .getTrustManagers();
@@ -44,7 +56,7 @@ record TargetKey(String accessKey, String secretKey) {
                 .endpointOverride(URI.create("https://s3.example.com:9000"))
                 .forcePathStyle(true)
                 .region(Region.US_EAST_1)
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, secretKey)))
-                .build();
+                .credentialsProvider(
+                        StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, secretKey)));
     }
 }

@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +40,7 @@ import tools.jackson.databind.JsonNode;
 class WorstWeekPageIT {
     private static final ManualPage PAGE = new ManualPage("docs/operate/worst-week.md");
     private static final Pattern RECOVERY_KEY = Pattern.compile("shown only once:\\s+(\\S+)");
+    private static final String WHO_AM_I = "coffer admin whoami --admin https://s3.example.com:9001 --ca ca.pem";
     private static final int DISKS = 2 * Rack.HOSTS;
 
     @TempDir
@@ -58,10 +60,16 @@ class WorstWeekPageIT {
     private String authority = "";
     private String recoveryKey = "";
 
+    /** Prefixes that give a command the keys which the thief has taken from a host. */
+    private final List<String> stolenKeys = new ArrayList<>();
+
     /** The prefix of commands that must have the hosts' clock. */
     private String withClock = "";
 
     private long usedBeforeAttack;
+
+    /** The alarms about acts end by themselves. The page does not show the remedies of those that are added. */
+    private final List<String> lastingAlarms = new ArrayList<>(List.of("PROTECTION_WEAKENED", "UNUSUAL_LOSSES"));
 
     @Test
     void everyBackupSurvivesTheWorstWeek() throws Exception {
@@ -87,6 +95,7 @@ class WorstWeekPageIT {
                 loseDrives();
                 breakIn();
                 recover();
+                renew();
                 undoAttack();
                 regainSpace();
             } catch (Throwable failure) {
@@ -234,6 +243,12 @@ class WorstWeekPageIT {
                 .isEmpty();
         usedBeforeAttack = usedBytes();
 
+        // The metadata of every host have the root key.
+        stolenKeys.add(keyIn(1, "root"));
+        stolenKeys.add(keyIn(2, "host"));
+        for (String key : stolenKeys) {
+            rack.office.sh(key + WHO_AM_I);
+        }
         thief = new Ransomware(rack, authority);
         thief.useSession();
         thief.fillOwnBucket();
@@ -255,6 +270,11 @@ class WorstWeekPageIT {
                         .at("/diskBackup/completeUntil")
                         .asString()))
                 .isAfter(beforeLastAct));
+    }
+
+    private String keyIn(int host, String file) throws Exception {
+        List<String> pair = rack.keyIn(host, file);
+        return "export COFFER_ACCESS_KEY='%s' COFFER_SECRET_KEY='%s'; ".formatted(pair.get(0), pair.get(1));
     }
 
     private List<String> announced(String kind) {
@@ -306,6 +326,19 @@ class WorstWeekPageIT {
                 .doesNotContain("METADATA_UNREACHABLE", "METADATA_DEGRADED"));
     }
 
+    private void renew() throws Exception {
+        List<Line> lines = typist.lines("Thursday night: new secrets");
+        typist.type(lines.getFirst());
+        typist.type(withCode(lines.get(1)));
+        typist.type(lines.subList(2, lines.size()));
+        authority = admin("certificate authority");
+        backups.trust(authority);
+        for (String key : Stream.concat(stolenKeys.stream(), Stream.of(annsKey)).toList()) {
+            assertThat(rack.office.attempt(key + WHO_AM_I).output()).contains("does not exist");
+        }
+        lastingAlarms.add("BACKUP_FAILED");
+    }
+
     private void undoAttack() throws Exception {
         List<Line> lines = typist.lines("Friday: the attack is undone");
         assertThat(lines.size() + typist.lines("Later: the space returns").size())
@@ -313,10 +346,10 @@ class WorstWeekPageIT {
                 .isLessThanOrEqualTo(5);
         typist.type(withCode(lines.getFirst()));
         typist.type(lines.subList(1, lines.size()));
-        thief.requireShutOut();
+        thief.requireShutOut(authority);
         assertThat(json(admin("user show support --json")).path("enabled").asBoolean())
                 .isFalse();
-        rack.office.sh(annsKey + "coffer admin whoami --admin https://s3.example.com:9001 --ca ca.pem");
+        rack.office.sh(keyIn(1, "root") + WHO_AM_I);
 
         backups.use(rack.host(1).sh("cat office-*.env"), rack.host(1).sh("cat veeam-*.env"), authority);
         backups.restoreAll();
@@ -385,7 +418,7 @@ class WorstWeekPageIT {
                 .isEqualTo(healthy));
     }
 
-    /** Only the alarms about acts, which end by themselves, and those about the thief's bucket may remain. */
+    /** Only the lasting alarms and those about the thief's bucket may remain. */
     private void awaitHealth() throws Exception {
         await(() -> {
             JsonNode status = json(admin("status --json"));
@@ -394,7 +427,7 @@ class WorstWeekPageIT {
                             .filter(alarm -> !alarm.path("subject").asString().contains("loot"))
                             .map(alarm -> alarm.path("kind").asString()))
                     .as("%s", status)
-                    .isSubsetOf("PROTECTION_WEAKENED", "UNUSUAL_LOSSES");
+                    .isSubsetOf(lastingAlarms);
             assertThat(status.path("redundancy").asString()).isEqualTo("WHOLE");
             assertThat(status.path("healthyDisks").asInt()).isEqualTo(DISKS);
             assertThat(status.path("failedDisks").asInt()).isZero();
