@@ -14,6 +14,7 @@ import io.coffer.common.metadata.quota.Quota;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.split.OutgrownGroups;
 import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
+import io.coffer.gateway.feature.health.secrecy.ReencryptionStatus;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import io.coffer.gateway.store.residency.Exit;
@@ -150,6 +151,7 @@ final class UpkeepAlarms {
     private void encryption() {
         EncryptionStatus status = found.encryption();
         String problem = status.figures().problem();
+        ReencryptionStatus again = status.reencryption();
         if (status.paused()) {
             alarms.add(AlarmKind.ENCRYPTION_STALLED.of(
                     JobKind.ENCRYPTION.label(),
@@ -160,6 +162,16 @@ final class UpkeepAlarms {
                     JobKind.ENCRYPTION.label(),
                     "Some old objects stay unencrypted. " + Wording.sentence("the last step failed: " + problem),
                     "Remove the cause. The job is retried automatically."));
+        } else if (again != null && again.isStalled()) {
+            alarms.add(AlarmKind.ENCRYPTION_STALLED.of(
+                    JobKind.ENCRYPTION.label(),
+                    "Old objects keep their former data keys. "
+                            + Wording.sentence(
+                                    again.paused()
+                                            ? "the job is paused"
+                                            : "the last step failed: "
+                                                    + again.progress().problem()),
+                    again.paused() ? "Resume the job." : "Remove the cause. The job is retried automatically."));
         }
     }
 

@@ -55,6 +55,7 @@ final class ReencryptionRoutesTest extends ActsFixture {
         assertThat(statusLine()).contains("old objects are getting new data keys");
         call("POST jobs/encryption/pause");
         assertThat(statusLine()).endsWith("but the job is paused");
+        assertThat(call("GET health").toString()).contains("ENCRYPTION_STALLED", "keep their former data keys");
     }
 
     @Test

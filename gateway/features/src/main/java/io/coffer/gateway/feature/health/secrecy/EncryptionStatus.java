@@ -169,6 +169,14 @@ public record EncryptionStatus(
                 "Data drives that hold the built-in key, or may have traces of it",
                 status,
                 now -> now.keyDrives.size());
+        ReencryptionStatus again = status == null ? null : status.reencryption;
+        metrics.gauge(
+                "coffer.encryption.renewal.remaining.bytes",
+                "An estimate of the old objects that have yet to get new data keys",
+                () -> again == null
+                        ? Double.NaN
+                        : (double) (again.progress().totalBytes()
+                                - again.progress().doneBytes()));
     }
 
     private static void gauge(

@@ -24,6 +24,11 @@ public record ReencryptionStatus(ReencryptionProgress progress, boolean paused) 
         return progress.tierBytes() > 0 ? State.LEFT_IN_TIERS : State.DONE;
     }
 
+    /** Whether requested work waits for an operator. */
+    public boolean isStalled() {
+        return state() == State.RUNNING && (paused || !progress.problem().isEmpty());
+    }
+
     /** The state as one clause. */
     public String summary() {
         return switch (state()) {
