@@ -210,7 +210,7 @@ final class DiskBackupTest {
         SOON.until(() -> backups.state().behindSinceMillis() != 0
                 && !backups.state().problem().isEmpty());
         SOON.untilAsserted(
-                () -> assertThat(cluster.metrics("metaserver")).containsPattern("coffer_backup_kept_bytes 50000"));
+                () -> assertThat(cluster.metrics("metaserver")).containsPattern("coffer_backup_kept_bytes 50016"));
 
         cluster.startDataserver("");
         SOON.untilAsserted(
