@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the key, and every renewal that is not replaced finishes.
  */
 @Tag(Suite.STORAGE)
-@Tag(Suite.QUICK)
 final class RenewalSim {
     private static final String INTRUDER = "10.9.9.9";
 
@@ -50,6 +49,7 @@ final class RenewalSim {
     }
 
     @Test
+    @Tag(Suite.QUICK)
     void itFinishesUnderFaultsBesideAnIntruder() {
         Seeds.simulate("RenewalSim", 60, seed -> {
             try (SimulatedCluster cluster = new SimulatedCluster(seed)) {
@@ -76,6 +76,7 @@ final class RenewalSim {
     }
 
     @Test
+    @Tag(Suite.QUICK)
     void anExpiringAuthorityIsRenewedWithoutTheOtherSecrets() throws Exception {
         try (SimulatedCluster cluster = new SimulatedCluster(1)) {
             cluster.begin(cluster.trusted.getFirst(), Scope.AUTHORITY);
@@ -85,6 +86,7 @@ final class RenewalSim {
     }
 
     @Test
+    @Tag(Suite.QUICK)
     void aSecondKeyFromATrustedAddressEndsTheRenewalBeforeAnySecretTravels() throws Exception {
         try (SimulatedCluster cluster = new SimulatedCluster(2)) {
             SimulatedNode real = cluster.trusted.get(4);
