@@ -32,7 +32,7 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
     int run(boolean replaceKeys, boolean reencrypt) throws AdminFailure {
         admin.signWith(admin.target(AdminClient.REGION).withKey(keys.accessKey(), keys.secretKey()));
         List<ExposedKind> exposed = exposed(admin);
-        report(exposed);
+        report(steps(reencrypt), exposed);
         boolean hasOldKeys = exposed.stream().anyMatch(one -> one.kind() == SecretKind.ACCESS_KEYS);
         int code = 0;
         if (replaceKeys || (hasOldKeys && offer("Replace the old access keys now? A plan comes first."))) {
@@ -54,8 +54,7 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
         }
     }
 
-    private void report(List<ExposedKind> exposed) {
-        List<String> steps = steps();
+    private void report(List<String> steps, List<ExposedKind> exposed) {
         if (admin.printsJson()) {
             JsonMapper json = JsonMapper.shared();
             ObjectNode result = json.createObjectNode().put("file", keys.file().getPath());
@@ -72,12 +71,21 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
         admin.write(RenewalText.exposed(exposed));
     }
 
-    private List<String> steps() {
+    private List<String> steps(boolean reencrypts) {
         List<String> steps = new ArrayList<>();
-        steps.add("Keep %s in a safe place, and delete it here. It has the new root key%s."
-                .formatted(keys.file(), keys.hasRecoveryKey() ? " and recovery key" : ""));
+        if (renewal.scope() == Renewal.Scope.CLUSTER) {
+            steps.add("Compare the fingerprints in 'coffer admin secrets status' with those in each host's log.");
+        }
+        steps.add(
+                "Keep %s in a safe place, and delete it here. It has the new root key%s; the former root key has ended."
+                        .formatted(keys.file(), keys.hasRecoveryKey() ? " and recovery key" : ""));
         if (keys.hasRecoveryKey()) {
             steps.add("Prove that your copy is whole, with 'coffer admin recovery-key confirm --key-file FILE'.");
+        }
+        if (needsApprovals()) {
+            steps.add(
+                    "Approvals are on, but operators have lost their keys and passwords. For the next steps, restart a gateway with COFFER_LOCKS_RESCUE_KEY="
+                            + keys.accessKey() + " and use the new root key there. Then remove that setting.");
         }
         steps.add(
                 "Give the root and the operators new passwords, with 'coffer admin account password' and 'user password'.");
@@ -85,12 +93,23 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
                 renewal.scope() == Renewal.Scope.CLUSTER
                         ? "Give clients the output of 'coffer admin certificate authority', and then run 'coffer admin certificate switch'."
                         : "Replace the self-signed certificate and the host keys of SFTP with 'coffer admin certificate switch'.");
-        steps.add(
-                "If the intruder can get the bytes of old objects, give them new data keys with 'coffer admin secrets reencrypt'.");
+        if (!reencrypts) {
+            steps.add(
+                    "If the intruder can get the bytes of old objects, give them new data keys with 'coffer admin secrets reencrypt'.");
+        }
         if (!renewal.leftOut().isEmpty()) {
             steps.add(RenewalText.leftOut(renewal));
         }
         return steps;
+    }
+
+    /** A failure must not hide the result of the renewal. */
+    private boolean needsApprovals() {
+        try (AdminClient client = admin.client()) {
+            return client.get("safeguards").path("approvals").asBoolean(false);
+        } catch (AdminFailure _) {
+            return false;
+        }
     }
 
     private boolean offer(String question) {

@@ -18,7 +18,7 @@ final class RenewalText {
     private static final String OF_CLUSTER = """
             Replaced:   the cluster key, the certificate authority and each node's certificate,
                         the built-in encryption key, the master keys, the root key,
-                        the keys of the hosts, and the recovery key
+                        the keys of the hosts, and the recovery key. All join lines end.
             """;
 
     private static final String OF_SINGLE_NODE = """
@@ -26,7 +26,7 @@ final class RenewalText {
             """;
 
     private static final String OF_BOTH = """
-            Ended:      all sessions and join lines, the passwords and unlimited keys of the root
+            Ended:      all sessions, the passwords and unlimited keys of the root
                         account and of operators, the key of a pair, the metrics token,
                         and the schedule of metadata backups to another location
             Unchanged:  other access keys and passwords, the secrets of remotes, your own encryption

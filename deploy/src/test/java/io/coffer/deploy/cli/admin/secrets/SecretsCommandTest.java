@@ -156,7 +156,18 @@ final class SecretsCommandTest extends AdminCommandFixture {
                 .containsPattern("left out.*\n.*\n +c +10.0.0.3")
                 .contains("The secrets are renewed", file().toString(), "certificate switch", "recovery-key confirm");
         assertThat(err.toString()).contains("Step 1 of 9");
-        assertThat(out.toString() + err).doesNotContain("new-secret", recoveryKey);
+        assertThat(out.toString() + err).doesNotContain("new-secret", recoveryKey, "RESCUE_KEY");
+    }
+
+    @Test
+    void withApprovalsOnTheRemainingStepsNameTheRescueKey() {
+        answers.put("GET /v1/safeguards", "{\"approvals\":true}");
+
+        assertThat(renew("--yes", "--reencrypt")).as(err.toString()).isZero();
+
+        assertThat(out.toString())
+                .contains("COFFER_LOCKS_RESCUE_KEY=NEWROOT", "Compare the fingerprints")
+                .doesNotContain("secrets reencrypt");
     }
 
     @Test

@@ -28,7 +28,7 @@ public enum SecretKind {
     SWIFT_LINK_KEYS("Keys of Swift's temporary links", "Have their owners set a new Temp-URL-Key."),
     CERTIFICATES(
             "Keys of your own certificates",
-            "Install certificates with new keys, and have the former ones revoked. A self-signed one is made again if you delete its two files in keys/ and restart."),
+            "'coffer admin certificate switch' ends a former authority or a self-signed certificate. Have others revoked, and install new ones."),
     ACME_CERTIFICATES(
             "Keys of certificates from ACME",
             "Order new ones with 'coffer admin certificate renew', and have the former ones revoked."),
