@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -89,20 +88,30 @@ public final class AuthorityDocument {
         NamedValue.Stored<ByteBuffer> stored =
                 NamedValue.ofBytes(calls, ValueNames.AUTHORITY).read();
         CertificateAuthority present = open(stored.value());
-        if (present.certificate().equals(next.certificate())) {
+        // The next certificate was public, so an intruder may have stored it with another key, but not under the newest
+        // version.
+        if (present.certificate().equals(next.certificate()) && opens(newest, stored.value())) {
             return;
         }
         // Writing an existing one again defeats a concurrent switch, which would leave none.
         ByteBuffer former = NamedValue.ofBytes(calls, ValueNames.FORMER_AUTHORITY)
-                .rewrite(known -> newest.seal(SEALED_OF, (known.hasRemaining() ? open(known) : present).encode()))
+                .rewrite(known -> Stream.of(known, stored.value())
+                        .filter(ByteBuffer::hasRemaining)
+                        .map(this::open)
+                        .filter(one -> !one.certificate().equals(next.certificate()))
+                        .findFirst()
+                        .map(one -> newest.seal(SEALED_OF, one.encode()))
+                        .orElse(ByteBuffer.allocate(0)))
                 .value();
-        X509Certificate signer = open(former).certificate();
         // An intruder may have stored a root of their own for the next authority, whose certificate was public.
         ClientTrust.stored(calls)
                 .rewrite(trust -> new ClientTrust(
                         Stream.concat(
                                         trust.authorities().stream()
-                                                .filter(one -> one.certificate().equals(signer)),
+                                                .filter(one -> former.hasRemaining()
+                                                        && one.certificate()
+                                                                .equals(open(former)
+                                                                        .certificate())),
                                         Stream.of(new ConstrainedAuthority(next.certificate(), List.of())))
                                 .toList(),
                         trust.keepsCombined(),
@@ -112,6 +121,15 @@ public final class AuthorityDocument {
         if (!NamedValue.ofBytes(calls, ValueNames.AUTHORITY)
                 .replace(stored.revision(), newest.seal(SEALED_OF, next.encode()))) {
             throw new RefusedException(Refusal.STALE_EPOCH, "the certificate authority was changed meanwhile");
+        }
+    }
+
+    private static boolean opens(Sealer sealer, ByteBuffer sealed) {
+        try {
+            var _ = sealer.open(SEALED_OF, sealed);
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
         }
     }
 

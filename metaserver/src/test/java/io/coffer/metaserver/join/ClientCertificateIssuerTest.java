@@ -15,6 +15,7 @@ import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.ConstrainedAuthority;
+import io.coffer.common.rpc.Pem;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.seal.Sealer;
@@ -32,6 +33,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClientCertificateIssuerTest {
     private static final SharedAddresses NAMED = SharedAddresses.NONE.named("s3.example.test");
@@ -83,7 +86,11 @@ final class ClientCertificateIssuerTest {
         return next;
     }
 
-    private void askForSwitch() throws Exception {
+    private static String text(CertificateAuthority authority) {
+return new String(authority.encode(), StandardCharsets.US_ASCII);
+}
+
+private void askForSwitch() throws Exception {
         ClientTrust.stored(calls).update(trust -> trust.switching(key.get(), 1));
     }
 
@@ -257,6 +264,28 @@ final class ClientCertificateIssuerTest {
         document.replace(next, key.sealer(random));
         issuer.issue();
         assertThat(trust().roots()).doesNotContain(ConstrainedAuthority.pem(planted.roots()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"authority", "former-authority"})
+    void theNextCertificateWithAnotherKeyDoesNotOutlastTheRenewal(String name) throws Exception {
+        found(first);
+        CertificateAuthority next = authority(Instant.now());
+        ConstrainedAuthority planted = new ConstrainedAuthority(next.certificate(), List.of())
+                .permitting(List.of(List.of("a.example.test")), random);
+        ClientTrust.stored(calls)
+                .update(trust -> trust.with(List.of(trust.authorities().getFirst(), planted)));
+        byte[] forged =
+                (text(authority(Instant.now())).replaceAll("(?s)-+BEGIN CERTIFICATE.*END CERTIFICATE-+\\s*", "") + ConstrainedAuthority.pem(List.of(next.certificate()))).getBytes(StandardCharsets.US_ASCII);
+        NamedValue.ofBytes(calls, name).update(_ -> key.sealer(random).seal(AuthorityDocument.SEALED_OF, forged));
+
+        key.set(key.get().with(ClusterKey.make(random)));
+        document.replace(next, key.sealer(random).newestOnly());
+        askForSwitch();
+        issuer.issue();
+
+        assertThat(trust().roots()).doesNotContain(ConstrainedAuthority.pem(planted.roots()));
+        certificate(OF_HOST).verify(next.certificate().getPublicKey());
     }
 
     @Test
