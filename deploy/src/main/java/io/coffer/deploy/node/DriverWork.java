@@ -85,6 +85,8 @@ final class DriverWork implements RenewalDriver.Work {
                     if (step == RenewalStep.TRUST && !renewal.driver().equals(context.node())) {
                         // This server may still be working on a renewal that the present one has replaced.
                         driver.lead();
+                    } else if (step == RenewalStep.USE_KEY) {
+                        parts.gateway.rootPairs().noteOwn();
                     }
                 })
                 .start(context, parts.gateway.peers());

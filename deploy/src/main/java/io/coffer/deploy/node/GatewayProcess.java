@@ -151,7 +151,9 @@ public final class GatewayProcess implements RoleProcess {
             role.gateway().health().watchContact(() -> lostContact(heartbeats.silence()));
             OwnDrives.serve(role.gateway().peers(), config.node(), Map::of);
             new RenewalDuties(node, Optional.of(key), (step, _) -> {
-                        if (step == RenewalStep.MASTER_KEYS) {
+                        if (step == RenewalStep.USE_KEY) {
+                            role.gateway().rootPairs().noteOwn();
+                        } else if (step == RenewalStep.MASTER_KEYS) {
                             new RenewalWork(role.gateway()).rotateMasterKeys();
                         }
                     })

@@ -1,5 +1,9 @@
 package io.coffer.gateway.api.admin;
 
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.id.AccountId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -135,6 +139,20 @@ final class CredentialRenewalTest extends FactorFixture {
     }
 
     @Test
+    void aFurtherRootAccountLosesItsKeysToo() throws Exception {
+        AccountId further = new AccountId("999999999999");
+        metadata.submit(new AccountCommand.CreateAccount(further, "9".repeat(64), "further", "", true, ""));
+        AccountKeys.NewKey made = accounts.createKey(further, "");
+        Key planted = new Key(made.accessKey(), made.secretKey(), "");
+        use(planted);
+        call("GET tokens");
+
+        renew(() -> {});
+
+        assertThat(exists(planted)).isFalse();
+    }
+
+    @Test
     void aKeyThatIsMadeDuringTheStepEndsTooButNotThatOfAHost() throws Exception {
         List<Key> made = new ArrayList<>();
         renew(() -> {
@@ -171,6 +189,8 @@ final class CredentialRenewalTest extends FactorFixture {
         RootPairs pairs = gateway.rootPairs();
         assertThat(pairs.offer(ROOT, "GIVEN", "given-secret")).isTrue();
         accounts.ensureRootKey(ROOT, "GIVEN", "the-thiefs-secret");
+        NamedValue.ofText(metadata, ValueNames.ROOT_PAIRS).update(_ -> "{\"given\":[],\"ended\":[]}");
+        pairs.noteOwn();
         renewClusterKey();
         renew(() -> {});
         renewClusterKey();

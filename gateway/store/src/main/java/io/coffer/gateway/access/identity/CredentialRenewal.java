@@ -1,9 +1,11 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.JoinToken;
@@ -113,20 +115,11 @@ public final class CredentialRenewal {
         boolean run(boolean first) throws RefusedException, RequestException {
             found = false;
             replaceRootKey();
-            for (AccessKey key : keysOf("")) {
-                boolean isNewHostKey =
-                        !first && key.isHostKey() && key.rotation().millis() == 0;
-                if (!key.accessKey().equals(pair.accessKey()) && !isNewHostKey) {
-                    deleteUnlessLimited(key);
-                }
-            }
-            if (roots.find(root.id()).isPresent()) {
-                found = true;
-                roots.change(root.id(), _ -> Optional.empty());
-            }
-            for (User operator : identities.entities().operators(root.id())) {
-                if (operator.operator().isOfCluster()) {
-                    end(operator);
+            // An intruder who could write the metadata may have made further accounts that count as the root.
+            for (Account account :
+                    metadata.query(new AccountQuery.ListAccounts()).accounts()) {
+                if (account.root()) {
+                    end(account, first);
                 }
             }
             for (JoinToken token : metadata.query(new ClusterQuery.ListTokens()).tokens()) {
@@ -138,9 +131,28 @@ public final class CredentialRenewal {
             return found;
         }
 
+        private void end(Account account, boolean first) throws RefusedException, RequestException {
+            for (AccessKey key : keysOf(account.id(), "")) {
+                boolean isNewHostKey =
+                        !first && key.isHostKey() && key.rotation().millis() == 0;
+                if (!key.accessKey().equals(pair.accessKey()) && !isNewHostKey) {
+                    deleteUnlessLimited(key);
+                }
+            }
+            if (roots.find(account.id()).isPresent()) {
+                found = true;
+                roots.change(account.id(), _ -> Optional.empty());
+            }
+            for (User operator : identities.entities().operators(account.id())) {
+                if (operator.operator().isOfCluster()) {
+                    end(operator);
+                }
+            }
+        }
+
         private void replaceRootKey() throws RefusedException, RequestException {
             List<String> secrets = new ArrayList<>();
-            for (AccessKey key : keysOf("")) {
+            for (AccessKey key : keysOf(root.id(), "")) {
                 if (key.isRootKey()) {
                     String secret = secretOf(key);
                     secrets.add(secret);
@@ -161,7 +173,7 @@ public final class CredentialRenewal {
                                 operator,
                                 user -> user.withPassword(null).withoutSessions());
             }
-            for (AccessKey key : keysOf(operator.id())) {
+            for (AccessKey key : keysOf(operator.account(), operator.id())) {
                 deleteUnlessLimited(key);
             }
         }
@@ -181,8 +193,8 @@ public final class CredentialRenewal {
             }
         }
 
-        private List<AccessKey> keysOf(String user) throws RequestException {
-            return Pages.all(after -> identities.keys().list(root.id(), user, after, IdentityQuery.MAX_PAGE)).stream()
+        private List<AccessKey> keysOf(AccountId account, String user) throws RequestException {
+            return Pages.all(after -> identities.keys().list(account, user, after, IdentityQuery.MAX_PAGE)).stream()
                     .map(AccessKeys.Listed::key)
                     .toList();
         }

@@ -35,8 +35,8 @@ public final class RootPairs {
     private final AccountKeys accounts;
     private final JsonValue<Book> stored;
 
-    /** The secret that this process was started with, until the cluster's version lets it be noted. */
-    private volatile @Nullable String unnoted;
+    /** The secret that this process was started with. */
+    private volatile @Nullable String own;
 
     /** Both lists have hashes of secrets, the oldest first. */
     record Book(List<String> given, List<String> ended) {}
@@ -50,7 +50,7 @@ public final class RootPairs {
 
     /** Makes the pair of a starting process the root key. Returns false, and keeps the root key, if a renewal has ended the pair or is just doing so. */
     public boolean offer(AccountId root, String accessKey, String secretKey) throws RefusedException, RequestException {
-        unnoted = secretKey;
+        own = secretKey;
         noteOwn();
         if (RenewalGate.isReplacingCredentials(Renewal.stored(metadata).read().value())) {
             LOG.warn("the root key pair {} is ignored, because a renewal is replacing the root key", accessKey);
@@ -68,12 +68,11 @@ public final class RootPairs {
         return true;
     }
 
-    /** Notes the pair that this process was started with, if an unfinished upgrade has prevented that. */
+    /** Notes the pair that this process was started with, because an unfinished upgrade may have prevented that, or an intruder may have erased it. */
     public void noteOwn() throws RequestException {
-        String secret = unnoted;
-        if (secret != null && metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+        String secret = own;
+        if (secret != null) {
             note(secret);
-            unnoted = null;
         }
     }
 
