@@ -368,7 +368,7 @@ final class KeyShares {
         byte[] whole = files.getOrDefault(ClusterKey.FILE, new byte[0]);
         boolean isOther = whole.length > 0
                 && ClusterKey.parse(whole)
-                        .filter(found -> KeyVersions.covers(key, found))
+                        .filter(found -> KeyVersions.covers(key, KeyVersions.inUse(found)))
                         .isEmpty();
         Sealer sealer = key.sealer(random);
         on(place, () -> {

@@ -277,13 +277,14 @@ final class StoreKeys {
         return live;
     }
 
-    /** Adds a version that seals nothing yet, and that no backup gets. */
+    /** Adds a version that seals nothing yet, and that no backup gets. It replaces those of abandoned renewals, which would fill the key. */
     void prepare(ClusterKey version) throws IOException {
-        if (key.versions().size() >= ClusterKey.MAX_VERSIONS) {
+        ClusterKey used = KeyVersions.inUse(key);
+        if (used.versions().size() >= ClusterKey.MAX_VERSIONS) {
             throw new IOException(
                     "the cluster key already has its maximum of " + ClusterKey.MAX_VERSIONS + " versions");
         }
-        key = key.with(version);
+        key = used.with(version);
     }
 
     /** Has every later start seal with a prepared version, which must be durable in all places. The live key opens with it from now on, because backups need it too. */

@@ -212,11 +212,12 @@ final class StoreKeysTest {
         ClusterKey version = ClusterKey.make(random);
         StoreKeys keys = start(checks);
         keys.prepare(abandoned);
+arrange(keys);
         keys.prepare(version);
         arrange(keys);
 
         keys = start(checks);
-        assertThat(keys.clusterKey().versions()).containsExactly(key, abandoned, version);
+        assertThat(keys.clusterKey().versions()).containsExactly(key, version);
         assertThat(keys.belongings()).containsEntry("keys/cluster.key", key.bytes());
         keys.promote(version);
         assertThat(arrange(keys).live().get()).isEqualTo(key.with(version));

@@ -213,6 +213,17 @@ final class CredentialRenewalTest extends FactorFixture {
     }
 
     @Test
+    void theLastVersionsOfTheClusterKeyAreKeptForRootOnAHost() throws Exception {
+        for (int i = 1; i < 200; i++) {
+            renewClusterKey();
+        }
+        use(ROOT_KEY);
+        assertThat(send("POST secrets/renewal {}").text()).contains("few versions left");
+        use(hostKey("AAAAAA"));
+        assertThat(send("POST secrets/renewal {}").text()).contains("this process cannot renew");
+    }
+
+    @Test
     void onlyAKeyThatItsHostHasJustMadeProvesRootOnThatHost() throws Exception {
         Safeguards safeguards = identities.safeguards();
         Key copied = hostKey("AAAAAA");

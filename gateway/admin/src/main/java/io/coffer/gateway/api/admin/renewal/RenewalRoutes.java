@@ -1,5 +1,9 @@
 package io.coffer.gateway.api.admin.renewal;
 
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
@@ -40,7 +44,10 @@ import java.util.function.BooleanSupplier;
  *
  * @param self the node that serves the calls
  */
-public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, BooleanSupplier isCluster) {
+public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Sealer sealer, BooleanSupplier isCluster) {
+/** The last versions of the cluster key are kept for root on a host, so that a thief cannot use all of them up. */
+private static final int FREE_VERSIONS = ClusterKey.MAX_VERSIONS - 50;
+
     private static final Field TRUST = Field.names(
             "trust",
             "The trusted hosts of a cluster, each as NAME, or as NAME=ADDRESS if it calls from another address than its own.");
@@ -104,7 +111,12 @@ public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Boo
         List<Renewal.Member> members = check(request, request.names("trust"))
                 .map(trusted -> trusted.members(self))
                 .orElse(List.of());
-        request.check().protectUnlessRootOnHost(Act.RENEW_SECRETS, "the secrets of the store");
+        Safeguards safeguards = parts.identities().safeguards();
+Identity.Signed sender = request.caller().identity();
+if (sealer.key().versions().size() >= FREE_VERSIONS && !safeguards.isRootOnHost(sender) && !safeguards.isRescueKey(sender)) {
+throw AdminException.denied("the cluster key has few versions left, so a renewal needs root on a host with a metaserver, or a rescue key");
+}
+request.check().protectUnlessRootOnHost(Act.RENEW_SECRETS, "the secrets of the store");
         try {
             RenewalDesk.Prepared prepared = desk.prepare(members);
             String id = prepared.renewal().id().toString();
