@@ -218,6 +218,7 @@ export const de: typeof en = {
       DONE: "Abgeschlossen",
     },
     kinds: {
+      OPERATORS: "Betreiber aus einem Verzeichnis oder von einem Anbieter",
       ACCESS_KEYS: "Zugriffsschlüssel",
       PASSWORDS: "Passwörter",
       DEVICES: "Geräte für Einmalcodes",

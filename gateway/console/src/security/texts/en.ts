@@ -205,6 +205,7 @@ export const en = {
       DONE: "Finished",
     },
     kinds: {
+      OPERATORS: "Operators from a directory or a provider",
       ACCESS_KEYS: "Access keys",
       PASSWORDS: "Passwords",
       DEVICES: "Devices for one-time codes",

@@ -206,6 +206,7 @@ export const ko: typeof en = {
       DONE: "완료",
     },
     kinds: {
+      OPERATORS: "디렉터리 또는 공급자의 운영자",
       ACCESS_KEYS: "액세스 키",
       PASSWORDS: "비밀번호",
       DEVICES: "일회용 코드 기기",

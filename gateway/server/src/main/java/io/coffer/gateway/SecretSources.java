@@ -30,7 +30,7 @@ record SecretSources(
                 parts.sealer().sealer(),
                 parts.clock(),
                 List.of(
-                        new IdentitySecrets(access.identities, parts.clock()),
+                        new IdentitySecrets(store.metadata, access.identities, parts.clock()),
                         this::ofServices,
                         this::ofLinks,
                         this::ofCertificates,

@@ -1,5 +1,8 @@
 package io.coffer.gateway.feature.exposure;
 
+import io.coffer.common.metadata.account.Account;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.AccessKeys;
@@ -10,11 +13,18 @@ import io.coffer.gateway.store.metadata.Page;
 import io.coffer.gateway.store.metadata.Pages;
 import java.time.InstantSource;
 
-/** The access keys that work, the passwords and the devices, without those that every renewal ends. */
-public record IdentitySecrets(Identities identities, InstantSource clock) implements SecretSource {
+/** The operators who sign in elsewhere, the access keys that work, the passwords and the devices, without those that every renewal ends. */
+public record IdentitySecrets(MetadataService metadata, Identities identities, InstantSource clock) implements SecretSource {
     @Override
     public void showTo(Viewer viewer) throws RequestException {
-        Pages.forEach(this::keys, owned -> {
+        for (Account account : metadata.read(new AccountQuery.ListAccounts()).accounts()) {
+if (account.root()) {
+identities.entities().operators(account.id()).stream()
+.filter(user -> user.enabled() && user.operator().isOfCluster() && !user.origin().isEmpty())
+.forEach(user -> viewer.dated(SecretKind.OPERATORS, user.name(), 0));
+}
+}
+Pages.forEach(this::keys, owned -> {
             if (owned.key().enabled() && !owned.hasExpired(clock.millis()) && !isOfOperator(owned)) {
                 viewer.dated(SecretKind.ACCESS_KEYS, owned.key().accessKey(), owned.secretMadeMillis());
             }

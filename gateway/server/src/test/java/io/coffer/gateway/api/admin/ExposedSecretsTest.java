@@ -1,5 +1,8 @@
 package io.coffer.gateway.api.admin;
 
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Entities;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.ValueNames;
@@ -78,6 +81,20 @@ final class ExposedSecretsTest extends FactorFixture {
 
         renew();
         assertThat(exposed()).containsOnlyKeys(before.keySet());
+    }
+
+    @Test
+    void anOperatorFromAProviderIsListedUntilDisabled() throws Exception {
+        use(ROOT_KEY);
+        user("root", "eve", "full");
+        Entities entities = identities.entities();
+        entities.change(Caller.GATEWAY, entities.require(User.class, ROOT, "eve"), eve -> eve.withOrigin("oidc:planted:eve"));
+
+        renew();
+        assertThat(exposed().get("OPERATORS")).containsExactly("eve");
+
+        entities.change(Caller.GATEWAY, entities.require(User.class, ROOT, "eve"), eve -> eve.withEnabled(false));
+        assertThat(exposed()).doesNotContainKey("OPERATORS");
     }
 
     @Test
