@@ -212,7 +212,7 @@ final class StoreKeysTest {
         ClusterKey version = ClusterKey.make(random);
         StoreKeys keys = start(checks);
         keys.prepare(abandoned);
-arrange(keys);
+        arrange(keys);
         keys.prepare(version);
         arrange(keys);
 

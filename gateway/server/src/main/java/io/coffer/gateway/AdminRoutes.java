@@ -149,7 +149,9 @@ final class AdminRoutes {
                 .routes());
         routes.addAll(new RenewalRoutes(
                         admin,
-                        parts.renewals(), parts.local().id(), parts.sealer().sealer(),
+                        parts.renewals(),
+                        parts.local().id(),
+                        parts.sealer().sealer(),
                         () -> parts.authority().get().isPresent())
                 .routes());
         routes.addAll(new ReencryptionRoutes(store.rewrites.reencryption(), features.health.secrecy()).routes());

@@ -15,7 +15,6 @@ import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.ConstrainedAuthority;
-import io.coffer.common.rpc.Pem;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.seal.Sealer;
@@ -87,10 +86,10 @@ final class ClientCertificateIssuerTest {
     }
 
     private static String text(CertificateAuthority authority) {
-return new String(authority.encode(), StandardCharsets.US_ASCII);
-}
+        return new String(authority.encode(), StandardCharsets.US_ASCII);
+    }
 
-private void askForSwitch() throws Exception {
+    private void askForSwitch() throws Exception {
         ClientTrust.stored(calls).update(trust -> trust.switching(key.get(), 1));
     }
 
@@ -275,8 +274,9 @@ private void askForSwitch() throws Exception {
                 .permitting(List.of(List.of("a.example.test")), random);
         ClientTrust.stored(calls)
                 .update(trust -> trust.with(List.of(trust.authorities().getFirst(), planted)));
-        byte[] forged =
-                (text(authority(Instant.now())).replaceAll("(?s)-+BEGIN CERTIFICATE.*END CERTIFICATE-+\\s*", "") + ConstrainedAuthority.pem(List.of(next.certificate()))).getBytes(StandardCharsets.US_ASCII);
+        byte[] forged = (text(authority(Instant.now())).replaceAll("(?s)-+BEGIN CERTIFICATE.*END CERTIFICATE-+\\s*", "")
+                        + ConstrainedAuthority.pem(List.of(next.certificate())))
+                .getBytes(StandardCharsets.US_ASCII);
         NamedValue.ofBytes(calls, name).update(_ -> key.sealer(random).seal(AuthorityDocument.SEALED_OF, forged));
 
         key.set(key.get().with(ClusterKey.make(random)));

@@ -1,7 +1,6 @@
 package io.coffer.gateway.feature.exposure;
 
 import io.coffer.common.metadata.account.Account;
-import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.User;
@@ -9,22 +8,26 @@ import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.key.OwnedKey;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Page;
 import io.coffer.gateway.store.metadata.Pages;
 import java.time.InstantSource;
 
 /** The operators who sign in elsewhere, the access keys that work, the passwords and the devices, without those that every renewal ends. */
-public record IdentitySecrets(MetadataService metadata, Identities identities, InstantSource clock) implements SecretSource {
+public record IdentitySecrets(MetadataService metadata, Identities identities, InstantSource clock)
+        implements SecretSource {
     @Override
     public void showTo(Viewer viewer) throws RequestException {
         for (Account account : metadata.read(new AccountQuery.ListAccounts()).accounts()) {
-if (account.root()) {
-identities.entities().operators(account.id()).stream()
-.filter(user -> user.enabled() && user.operator().isOfCluster() && !user.origin().isEmpty())
-.forEach(user -> viewer.dated(SecretKind.OPERATORS, user.name(), 0));
-}
-}
-Pages.forEach(this::keys, owned -> {
+            if (account.root()) {
+                identities.entities().operators(account.id()).stream()
+                        .filter(user -> user.enabled()
+                                && user.operator().isOfCluster()
+                                && !user.origin().isEmpty())
+                        .forEach(user -> viewer.dated(SecretKind.OPERATORS, user.name(), 0));
+            }
+        }
+        Pages.forEach(this::keys, owned -> {
             if (owned.key().enabled() && !owned.hasExpired(clock.millis()) && !isOfOperator(owned)) {
                 viewer.dated(SecretKind.ACCESS_KEYS, owned.key().accessKey(), owned.secretMadeMillis());
             }

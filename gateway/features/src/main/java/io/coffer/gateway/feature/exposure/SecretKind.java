@@ -3,9 +3,9 @@ package io.coffer.gateway.feature.exposure;
 /** The kinds of secrets that a renewal cannot replace, because somebody outside the store holds them too. The names appear in the admin API. */
 public enum SecretKind {
     OPERATORS(
-"Operators from a directory or a provider",
-"They still administer the store. Check each of them and the settings under 'federation', and end a stranger's access with 'coffer admin user disable'."),
-ACCESS_KEYS(
+            "Operators from a directory or a provider",
+            "They still administer the store. Check each of them and the settings under 'federation', and end a stranger's access with 'coffer admin user disable'."),
+    ACCESS_KEYS(
             "Access keys",
             "Run 'coffer admin secrets replace-keys', or give each key a new secret with 'coffer admin key rotate'."),
     PASSWORDS(

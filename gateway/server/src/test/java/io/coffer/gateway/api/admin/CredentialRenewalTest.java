@@ -1,16 +1,16 @@
 package io.coffer.gateway.api.admin;
 
-import io.coffer.common.metadata.ValueNames;
-import io.coffer.common.metadata.value.NamedValue;
-import io.coffer.common.metadata.account.AccountCommand;
-import io.coffer.common.id.AccountId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.rpc.TestAuthority;

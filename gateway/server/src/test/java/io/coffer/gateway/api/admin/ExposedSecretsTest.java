@@ -1,16 +1,16 @@
 package io.coffer.gateway.api.admin;
 
-import io.coffer.common.metadata.identity.User;
-import io.coffer.gateway.access.identity.Caller;
-import io.coffer.gateway.access.identity.Entities;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.Wiring;
 import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.CredentialRenewal;
+import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.RootPairs;
 import io.coffer.gateway.feature.exposure.ExposedSecrets;
 import io.coffer.gateway.store.remote.Remote;
@@ -88,7 +88,8 @@ final class ExposedSecretsTest extends FactorFixture {
         use(ROOT_KEY);
         user("root", "eve", "full");
         Entities entities = identities.entities();
-        entities.change(Caller.GATEWAY, entities.require(User.class, ROOT, "eve"), eve -> eve.withOrigin("oidc:planted:eve"));
+        entities.change(
+                Caller.GATEWAY, entities.require(User.class, ROOT, "eve"), eve -> eve.withOrigin("oidc:planted:eve"));
 
         renew();
         assertThat(exposed().get("OPERATORS")).containsExactly("eve");

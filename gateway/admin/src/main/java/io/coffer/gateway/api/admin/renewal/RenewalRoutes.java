@@ -1,9 +1,5 @@
 package io.coffer.gateway.api.admin.renewal;
 
-import io.coffer.common.seal.ClusterKey;
-import io.coffer.common.seal.Sealer;
-import io.coffer.gateway.core.sender.Identity;
-import io.coffer.gateway.access.safeguard.Safeguards;
 import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
@@ -15,7 +11,10 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalDesk;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PlannedHost;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PreparedRenewal;
@@ -29,6 +28,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.host.HostException;
 import io.coffer.gateway.feature.host.TrustedHosts;
 import io.coffer.gateway.feature.renewal.RenewalProgress;
@@ -45,8 +45,8 @@ import java.util.function.BooleanSupplier;
  * @param self the node that serves the calls
  */
 public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Sealer sealer, BooleanSupplier isCluster) {
-/** The last versions of the cluster key are kept for root on a host, so that a thief cannot use all of them up. */
-private static final int FREE_VERSIONS = ClusterKey.MAX_VERSIONS - 50;
+    /** The last versions of the cluster key are kept for root on a host, so that a thief cannot use all of them up. */
+    private static final int FREE_VERSIONS = ClusterKey.MAX_VERSIONS - 50;
 
     private static final Field TRUST = Field.names(
             "trust",
@@ -112,11 +112,14 @@ private static final int FREE_VERSIONS = ClusterKey.MAX_VERSIONS - 50;
                 .map(trusted -> trusted.members(self))
                 .orElse(List.of());
         Safeguards safeguards = parts.identities().safeguards();
-Identity.Signed sender = request.caller().identity();
-if (sealer.key().versions().size() >= FREE_VERSIONS && !safeguards.isRootOnHost(sender) && !safeguards.isRescueKey(sender)) {
-throw AdminException.denied("the cluster key has few versions left, so a renewal needs root on a host with a metaserver, or a rescue key");
-}
-request.check().protectUnlessRootOnHost(Act.RENEW_SECRETS, "the secrets of the store");
+        Identity.Signed sender = request.caller().identity();
+        if (sealer.key().versions().size() >= FREE_VERSIONS
+                && !safeguards.isRootOnHost(sender)
+                && !safeguards.isRescueKey(sender)) {
+            throw AdminException.denied(
+                    "the cluster key has few versions left, so a renewal needs root on a host with a metaserver, or a rescue key");
+        }
+        request.check().protectUnlessRootOnHost(Act.RENEW_SECRETS, "the secrets of the store");
         try {
             RenewalDesk.Prepared prepared = desk.prepare(members);
             String id = prepared.renewal().id().toString();
