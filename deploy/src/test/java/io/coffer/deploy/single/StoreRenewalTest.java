@@ -118,6 +118,7 @@ final class StoreRenewalTest {
         confirm(prepared);
         finish(prepared);
         send("PUT", "/bucket/after", "a new object");
+        assertThatThrownBy(this::reencrypt).hasMessageContaining("the renewal has stopped the backups");
         backUp("newer");
         ClusterKey renewed = keyIn("a");
 
@@ -125,6 +126,7 @@ final class StoreRenewalTest {
         root = FIRST;
         assertThat(send("GET", "/bucket/before", "")).isEqualTo("an old object");
         assertThat(keyIn("a")).isEqualTo(renewed);
+        backUp("restored");
 
         server.close();
         for (Path directory : directories) {
@@ -133,6 +135,14 @@ final class StoreRenewalTest {
         restore("newer");
         requireRenewed(prepared, former);
         assertThat(send("GET", "/bucket/after", "")).isEqualTo("a new object");
+        backUp("latest");
+        reencrypt();
+    }
+
+    private void reencrypt() throws AdminFailure {
+        try (AdminClient admin = admin(root)) {
+            var _ = admin.post(Map.of(), "secrets", "reencrypt");
+        }
     }
 
     private void requireRenewed(JsonNode prepared, ClusterKey former) throws Exception {

@@ -1,5 +1,8 @@
 package io.coffer.gateway.api.admin.renewal;
 
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.disk.DiskBackups;
+import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.rewrite.ReencryptionProgress;
 import io.coffer.gateway.access.safeguard.Act;
@@ -15,7 +18,7 @@ import io.coffer.gateway.store.rewrite.Reencryption;
 import java.util.List;
 
 /** The routes that give old objects new data keys after a renewal. */
-public record ReencryptionRoutes(Reencryption work, Secrecy secrecy) {
+public record ReencryptionRoutes(Reencryption work, Secrecy secrecy, BackupJobs backups, DiskBackups diskBackups) {
     public record ListedReencryption(
             @Meaning("The whole state in one line.") String summary,
             @Meaning("It refers to the last renewal.") ReencryptionStatus.State state,
@@ -43,13 +46,19 @@ public record ReencryptionRoutes(Reencryption work, Secrecy secrecy) {
                                 "StartReencryption",
                                 "POST secrets/reencrypt",
                                 Access.FULL,
-                                "Starts to encrypt the objects from before the last renewal under new data keys. 409 NotRenewed unless a renewal is finished.")
+                                "Starts to encrypt the objects from before the last renewal under new data keys. 409 NotRenewed unless a renewal is finished, 409 BackupsStopped if it has stopped the only backups.")
                         .answers(ListedReencryption.class, this::start));
     }
 
-    private ListedReencryption start(AdminRequest request) throws AdminException, RefusedException, RequestException {
+    private ListedReencryption start(AdminRequest request) throws AdminException, BackupException, RefusedException, RequestException {
         // Earlier backups lose these objects, so a thief must not start it.
         request.check().protectUnlessRootOnHost(Act.RENEW_SECRETS, "the data keys of old objects");
+        if (backups.agenda().stopped() && diskBackups.keys().isEmpty()) {
+            throw new AdminException(
+                    409,
+                    "BackupsStopped",
+                    "the renewal has stopped the backups, and the earlier ones would soon restore no old object: run 'coffer admin backup schedule' first");
+        }
         if (!work.request()) {
             throw new AdminException(
                     409, "NotRenewed", "new data keys need new master keys: finish 'coffer admin secrets renew' first");
