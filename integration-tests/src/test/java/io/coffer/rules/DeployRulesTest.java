@@ -29,7 +29,7 @@ final class DeployRulesTest {
         "hardware, hardware config",
         "role, role config backup observe declared client hardware",
         "single, single role config backup observe migration hardware",
-        "node, node role config backup observe migration hardware"
+        "node, node role config backup observe migration hardware trust"
     })
     void aPackageUsesOnlyThoseBelowIt(String user, String allowed) {
         String[] packages = Arrays.stream(allowed.split(" "))

@@ -117,7 +117,7 @@ public final class ClusterRestore {
                     .filter(identity::isSupersededBy)
                     .isPresent()) {
                 throw new BackupException(
-                        "the backup is from before the secrets were renewed, so every host needs a new certificate: use 'coffer recover --from'");
+                        "the backup is from before the secrets were renewed, so every host needs a new certificate: use 'coffer recover --from PLACE'");
             }
             requireNoMetaserver(states.map(), identity);
             try (SurvivingDataservers dataservers = new SurvivingDataservers(

@@ -154,7 +154,12 @@ final class AdminRoutes {
                         parts.sealer().sealer(),
                         () -> parts.authority().get().isPresent())
                 .routes());
-        routes.addAll(new ReencryptionRoutes(store.rewrites.reencryption(), features.health.secrecy(), features.backups, features.diskBackups).routes());
+        routes.addAll(new ReencryptionRoutes(
+                        store.rewrites.reencryption(),
+                        features.health.secrecy(),
+                        features.backups,
+                        features.diskBackups)
+                .routes());
         routes.addAll(SplitRoutes.of(admin, reach));
         List<Route> rollbacks = RollbackRoutes.of(
                 admin,

@@ -50,7 +50,8 @@ public record ReencryptionRoutes(Reencryption work, Secrecy secrecy, BackupJobs 
                         .answers(ListedReencryption.class, this::start));
     }
 
-    private ListedReencryption start(AdminRequest request) throws AdminException, BackupException, RefusedException, RequestException {
+    private ListedReencryption start(AdminRequest request)
+            throws AdminException, BackupException, RefusedException, RequestException {
         // Earlier backups lose these objects, so a thief must not start it.
         request.check().protectUnlessRootOnHost(Act.RENEW_SECRETS, "the data keys of old objects");
         if (backups.agenda().stopped() && diskBackups.keys().isEmpty()) {
