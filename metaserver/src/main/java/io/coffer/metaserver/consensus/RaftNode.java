@@ -256,6 +256,7 @@ public final class RaftNode implements Closeable {
     public synchronized ConsensusGroup add(GroupSpec spec) throws IOException {
         GroupId group = spec.group();
         RaftGroupId id = idOf(group);
+        StoredGroups.forgetFirstPeers(directory, cluster, group);
         GroupCopies copied =
                 copies == null ? new GroupCopies() : copies.of(id.getUuid().toString(), server.getId());
         AtomicReference<RaftServer.@Nullable Division> started = new AtomicReference<>();

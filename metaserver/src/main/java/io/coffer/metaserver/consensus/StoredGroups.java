@@ -17,12 +17,13 @@ import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 
-/** Tells how far the groups in a metaserver's directory are, without opening them: nothing is changed. */
+/** Tells how far the groups in a metaserver's directory are, without opening them. */
 public final class StoredGroups {
     private static final Pattern CLOSED_SEGMENT = Pattern.compile("log_\\d+-(\\d+)");
 
     static final String TERM_AND_VOTE = "raft-meta";
     static final String MEMBERS = "raft-meta.conf";
+    private static final String FIRST_PEERS = "raft-meta.bootstrap";
     private static final int MAX_META_BYTES = 1 << 20;
 
     private StoredGroups() {}
@@ -45,7 +46,20 @@ public final class StoredGroups {
         return last;
     }
 
-    /** The same with the term of each of those entries. */
+    /** Deletes Ratis' record of the peers that a member was last opened with, because Ratis would refuse any others. */
+    static void forgetFirstPeers(FileSystem directory, ClusterId cluster, GroupId group) throws IOException {
+        String file = String.join(
+                "/",
+                RaftNode.DIRECTORY,
+                GroupNames.nameOf(cluster, group).toString(),
+                RaftStorageDirectory.CURRENT_DIR_NAME,
+                FIRST_PEERS);
+        if (directory.exists(file)) {
+            directory.delete(file);
+        }
+    }
+
+    /** Like {@link #lastEntries}, with the term of each entry. */
     static Map<GroupId, LogPosition> lastPositions(FileSystem directory, ClusterId cluster) throws IOException {
         Map<GroupId, LogPosition> positions = new TreeMap<>();
         for (Map.Entry<GroupId, Long> last : lastEntries(directory, cluster).entrySet()) {

@@ -126,6 +126,17 @@ final class PeersTest {
         }
     }
 
+    @Test
+    void aMemberThatHasAppliedNothingOpensWithOtherPeers() throws IOException {
+        start(0);
+        stop(0);
+        peers.set(2, new Peer(new NodeId(new UUID(7, 9)), peers.get(2).address(), 0));
+
+        start(0);
+        start(1);
+        assertThat(leader()).isIn(0, 1);
+    }
+
     private int leader() {
         int[] found = {-1};
         await().atMost(PATIENCE).until(() -> {
