@@ -543,5 +543,13 @@ public final class ConsensusGroup implements Proposer {
             Thread.sleep(ConsensusLimits.CLOSING_CHECKS);
         }
         division.close();
+        awaitVote();
+    }
+
+    /** Ratis closes a member without waiting for an election that is storing its vote, which it does under the member's monitor. */
+    void awaitVote() {
+        synchronized (division) {
+            LOG.debug("group {} is closed", group.value());
+        }
     }
 }

@@ -589,5 +589,6 @@ public final class RaftNode implements Closeable {
         try (RaftLinks _ = links) {
             server.close();
         }
+        groups.values().forEach(ConsensusGroup::awaitVote);
     }
 }

@@ -46,16 +46,16 @@ public final class StoredGroups {
         return last;
     }
 
-    /** Deletes Ratis' record of the peers that a member was last opened with, because Ratis would refuse any others. */
-    static void forgetFirstPeers(FileSystem directory, ClusterId cluster, GroupId group) throws IOException {
-        String file = String.join(
-                "/",
-                RaftNode.DIRECTORY,
-                GroupNames.nameOf(cluster, group).toString(),
-                RaftStorageDirectory.CURRENT_DIR_NAME,
-                FIRST_PEERS);
-        if (directory.exists(file)) {
-            directory.delete(file);
+    /**
+     * Deletes Ratis' record of the peers that a member was last opened with, because Ratis would refuse any others.
+     *
+     * @param groups the directory of all groups
+     */
+    static void forgetFirstPeers(FileSystem groups, ClusterId cluster, GroupId group) throws IOException {
+        String file =
+                GroupNames.nameOf(cluster, group) + "/" + RaftStorageDirectory.CURRENT_DIR_NAME + "/" + FIRST_PEERS;
+        if (groups.exists(file)) {
+            groups.delete(file);
         }
     }
 
