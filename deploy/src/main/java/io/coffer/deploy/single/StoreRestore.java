@@ -129,6 +129,7 @@ public final class StoreRestore {
         boolean restored = false;
         try (MetadataRestore restore = MetadataRestore.begin(metadata)) {
             Map<String, byte[]> belongings = new TreeMap<>(backup.belongings());
+            ClusterKey key;
             StoreDirectory.Identity identity;
             Map<GroupId, LogPosition> positions;
             int tolerated;
@@ -142,13 +143,18 @@ public final class StoreRestore {
                 }
                 tolerated = KeyPlaces.tolerated(states.map());
                 survey(states, identity);
-                positions = backup.renew(states, Optional.empty());
+                // Later backups, and the metadata that were moved aside, may need versions that this backup lacks.
+                key = KeyVersions.complete(
+                        backup.clusterKey(),
+                        FoundKeys.in(directories, KeyPlaces.systemPlace(environment, identity.cluster()))
+                                .candidates());
+                positions = backup.renew(states, Optional.empty(), key);
             }
             for (StoreDirectory directory : directories) {
                 directory.settle(identity.cluster());
             }
             holder.write(identity);
-            restoreKeys(holder, identity, belongings, tolerated);
+            restoreKeys(holder, identity, key, belongings, tolerated);
             restore.finish(new MetaServerIdentity(identity.cluster(), identity.node()), "", positions);
             restored = true;
         } finally {
@@ -162,12 +168,14 @@ public final class StoreRestore {
 
     /** Shares the cluster key as a start would. A whole key goes to the holder alone, and the next start copies it. */
     private void restoreKeys(
-            StoreDirectory holder, StoreDirectory.Identity identity, Map<String, byte[]> belongings, int tolerated)
+            StoreDirectory holder,
+            StoreDirectory.Identity identity,
+            ClusterKey key,
+            Map<String, byte[]> belongings,
+            int tolerated)
             throws StartException, IOException {
         Optional<String> system = KeyPlaces.systemPlace(environment, identity.cluster());
         FoundKeys found = FoundKeys.in(directories, system);
-        // Later backups, and the metadata that were moved aside, may need versions that this backup lacks.
-        ClusterKey key = KeyVersions.complete(backup.clusterKey(), found.candidates());
         StoreKeys keys = StoreKeys.withNewKey(new StoreKeys.Start(holder, List.of(), found, _ -> false, ""), key);
         Map<String, byte[]> files = new TreeMap<>();
         String prefix = StoreDirectory.KEYS + "/";
