@@ -5,6 +5,7 @@ import io.coffer.it.CofferCommand;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.store.Store;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +35,7 @@ final class Host implements AutoCloseable {
     private List<String> arguments = List.of();
     private volatile @Nullable ProcessHandle process;
     private volatile boolean isReady;
-    private volatile String startLog = "";
-    private long logStart;
+    private volatile long logStart;
     private volatile boolean hasEndedItself;
 
     /** @param port that of S3; the admin API has the next one */
@@ -103,8 +103,7 @@ final class Host implements AutoCloseable {
     void awaitReady() {
         Waits.until(name + " is ready", () -> {
             boolean isRunning = isRunning();
-            byte[] all = Files.readAllBytes(log());
-            startLog = new String(all, (int) logStart, all.length - (int) logStart, StandardCharsets.UTF_8);
+            String startLog = logSinceStart();
             if (!isRunning) {
                 throw new AssertionError(name + " has ended during its start:\n" + startLog);
             }
@@ -163,9 +162,18 @@ final class Host implements AutoCloseable {
         return Integer.parseInt(announced(SFTP));
     }
 
-    /** A failover to other metadata chooses these ports again, and {@link #awaitReady} learns them. */
+    /** A failover to other metadata chooses these ports again, at any time. */
     private String announced(Pattern address) {
-        return address.matcher(startLog).results().toList().getLast().group(1);
+        return address.matcher(logSinceStart()).results().toList().getLast().group(1);
+    }
+
+    private String logSinceStart() {
+        try (InputStream in = Files.newInputStream(log())) {
+            in.skipNBytes(logStart);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Path log() {

@@ -25,6 +25,9 @@ final class Site implements AutoCloseable {
     /** The status of a request that got no answer. */
     static final int NO_ANSWER = 599;
 
+    /** The words of S3, and those of STS. */
+    private static final Pattern SKEWED = Pattern.compile("RequestTimeTooSkewed|Signature expired");
+
     private static final Pattern ENDED_KEY = Pattern.compile("InvalidAccessKeyId|of this request has ended");
 
     final String name;
@@ -215,7 +218,8 @@ final class Site implements AutoCloseable {
 
     /** Whether a fault or a step of the clock explains the answer. */
     static boolean isPassing(RawResponse answer) {
-        return answer.status() > 500 || (answer.status() == 403 && answer.text().contains("RequestTimeTooSkewed"));
+        return answer.status() > 500
+                || (answer.status() == 403 && SKEWED.matcher(answer.text()).find());
     }
 
     static JsonNode json(RawResponse answer) {

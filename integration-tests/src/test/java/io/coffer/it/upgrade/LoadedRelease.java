@@ -52,10 +52,12 @@ final class LoadedRelease implements JoinedCluster.Launcher {
             }
         }
 
-        /** The providers that this release names for Ratis may be missing in another. */
+        /** The providers that this release names for Ratis may be missing in another, and Ratis' native libraries may differ. */
         @Override
         public Enumeration<URL> getResources(String name) throws IOException {
-            return name.startsWith("META-INF/services/" + RATIS) ? findResources(name) : super.getResources(name);
+            return name.startsWith("META-INF/services/" + RATIS) || name.contains("org_apache_ratis_")
+                    ? findResources(name)
+                    : super.getResources(name);
         }
     }
 
