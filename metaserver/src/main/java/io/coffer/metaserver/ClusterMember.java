@@ -32,15 +32,20 @@ import io.coffer.metaserver.background.step.Groups;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.consensus.RaftNode;
+import io.coffer.metaserver.cut.LocalLogs;
+import io.coffer.metaserver.cut.LogCuts;
+import io.coffer.metaserver.cut.LogSource;
 import io.coffer.metaserver.image.ImageSource;
 import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.rpc.GroupsRpc;
 import io.coffer.metaserver.rpc.ImagesRpc;
+import io.coffer.metaserver.rpc.LogsRpc;
 import io.coffer.metaserver.rpc.MapFeed;
 import io.coffer.metaserver.rpc.MetadataEndpoint;
 import io.coffer.metaserver.rpc.MetadataRpc;
 import io.coffer.metaserver.rpc.RelayRpc;
 import io.coffer.metaserver.rpc.RemoteGroupHost;
+import io.coffer.metaserver.rpc.RemoteLogs;
 import io.coffer.metaserver.rpc.RemoteNeighbours;
 import io.grpc.BindableService;
 import io.grpc.ServerBuilder;
@@ -49,9 +54,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -84,6 +91,7 @@ final class ClusterMember implements Closeable, Measured {
     private final RemoteMetadataClient remote;
     private final MetadataClient client;
     private final Heartbeats heartbeats;
+    private final LogCuts cuts;
     private final ClusterImages images;
     private final CloseStack opened = new CloseStack();
 
@@ -124,7 +132,8 @@ final class ClusterMember implements Closeable, Measured {
                 parts.connector(), seeds, RemoteMetadataClient.Settings.DEFAULT, parts.ticker());
         this.client = new ShortcutMetadataClient(parts.members(), parts.local(), remote);
         this.heartbeats = new Heartbeats(parts.ticker(), clock);
-        this.images = new ClusterImages(identity.node(), parts.images(), remote, clock, parts.random());
+        this.cuts = new LogCuts(this::logSources, Thread::startVirtualThread, Ticker.SYSTEM, clock);
+        this.images = new ClusterImages(identity.node(), parts.images(), cuts, remote, clock, parts.random());
         opened.add(remote);
     }
 
@@ -173,6 +182,7 @@ final class ClusterMember implements Closeable, Measured {
         services.add(metadata);
         services.add(new GroupsRpc(here, neighbours));
         services.add(new ImagesRpc(parts.images()));
+        services.add(new LogsRpc(new LocalLogs(raft)));
         RelayRpc relay = new RelayRpc();
         services.add(relay);
         opened.add(MetadataEndpoint.open(builder, services));
@@ -320,6 +330,21 @@ final class ClusterMember implements Closeable, Measured {
     @Override
     public MetricSet metrics() {
         return metrics;
+    }
+
+    private SequencedMap<NodeId, LogSource> logSources() {
+        SequencedMap<NodeId, LogSource> sources = new LinkedHashMap<>();
+        sources.put(identity.node(), new LocalLogs(raft));
+        for (Node node : remote.watch().current().nodes().values()) {
+            if (node.role() == Node.Role.METASERVER) {
+                sources.putIfAbsent(node.id(), new RemoteLogs(() -> remote.channel(node.id()), node.label()));
+            }
+        }
+        return sources;
+    }
+
+    LogCuts cuts() {
+        return cuts;
     }
 
     ClusterImages images() {

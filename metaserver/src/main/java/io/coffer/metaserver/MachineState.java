@@ -5,6 +5,7 @@ import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.time.Ticker;
 import io.coffer.metaserver.command.ChangesHash;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
@@ -61,6 +62,12 @@ final class MachineState implements ReplicatedState {
         } catch (StoreException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Opens copies of states, whose changes concern no running server. */
+    static ReplicatedState.Opener ofCopies(StoreResources resources) {
+        return (group, path) ->
+                open(group, path, resources, MapListener.NONE, NodeVersions.NONE, new Changes(Ticker.SYSTEM));
     }
 
     @Override

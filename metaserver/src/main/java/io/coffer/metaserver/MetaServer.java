@@ -41,6 +41,8 @@ import io.coffer.metaserver.consensus.MetadataScrubber;
 import io.coffer.metaserver.consensus.RaftFigures;
 import io.coffer.metaserver.consensus.RaftNode;
 import io.coffer.metaserver.consensus.ReplicatedState;
+import io.coffer.metaserver.cut.LocalLogs;
+import io.coffer.metaserver.cut.LogCuts;
 import io.coffer.metaserver.image.ImageSource;
 import io.coffer.metaserver.image.LocalImages;
 import io.coffer.metaserver.image.MetadataImages;
@@ -106,6 +108,7 @@ public final class MetaServer implements Closeable, Measured {
             FileSystem directory,
             @Nullable CopySet copies,
             RaftNode raft,
+            StoreResources resources,
             GroupMembers members,
             MetadataSpace space,
             QueryThreads queries,
@@ -128,7 +131,8 @@ public final class MetaServer implements Closeable, Measured {
         this.clock = clock;
         this.ticker = ticker;
         this.opened = opened;
-        this.images = new LocalImages(directory, raft, () -> !space.isTight(), ticker);
+        this.images =
+                new LocalImages(directory, raft, MachineState.ofCopies(resources), () -> !space.isTight(), ticker);
         opened.add(images);
         this.scheduler = new Scheduler(ticker, clock);
         this.scrubber = new MetadataScrubber(raft);
@@ -237,8 +241,8 @@ public final class MetaServer implements Closeable, Measured {
         QueryThreads queries = new QueryThreads();
         opened.add(queries);
         return new MetaServer(
-                config, directory, copies, raft, members, space, queries, feed, versions, changes, clock, ticker,
-                opened);
+                config, directory, copies, raft, resources, members, space, queries, feed, versions, changes, clock,
+                ticker, opened);
     }
 
     /**
@@ -502,6 +506,16 @@ public final class MetaServer implements Closeable, Measured {
         SortedMap<GroupId, List<ImageSource>> sources = new TreeMap<>();
         config.groups().forEach(spec -> sources.put(spec.group(), List.of(images)));
         return MetadataImages.take(sources, 1, () -> {});
+    }
+
+    /** Cuts and reads the logs of all groups of the cluster. */
+    public LogCuts cuts() {
+        return requireCluster().cuts();
+    }
+
+    /** The logs of this server's groups, also after it has closed. */
+    public LocalLogs logs() {
+        return new LocalLogs(raft);
     }
 
     /** Starts the background work of the groups that are led from here; it ends with this server. */

@@ -1,5 +1,6 @@
 package io.coffer.metaserver;
 
+import io.coffer.common.backup.log.LogChain;
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.DamagedFileException;
@@ -108,6 +109,15 @@ public final class MetadataRestore implements Closeable {
             StoreFiles.verifyFile(file);
             progress.advance(1);
         });
+    }
+
+    /**
+     * Applies a log to the verified states.
+     *
+     * @return the groups at its end
+     */
+    public Set<GroupId> replay(Set<GroupId> groups, LogChain chain) throws IOException {
+        return chain.length() == 0 ? groups : LogReplay.run(images, groups, chain, progress);
     }
 
     /** Opens the states that are there now. Close them before {@link #finish}. */

@@ -9,18 +9,14 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
-import io.coffer.common.metadata.Changes;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.time.Ticker;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.metaserver.consensus.GroupImages;
 import io.coffer.metaserver.consensus.ReplicatedState;
 import io.coffer.metaserver.consensus.StoppedMember;
 import io.coffer.metaserver.consensus.StoredGroups;
-import io.coffer.metaserver.query.MapListener;
-import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.store.StoreFiles;
 import io.coffer.metaserver.store.StoreResources;
 import java.io.Closeable;
@@ -29,8 +25,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -67,18 +63,12 @@ public final class SurvivingGroups implements Closeable {
     }
 
     private void takeAll(MetaServerIdentity self, StoreResources resources) throws IOException, RefusedException {
-        ReplicatedState.Opener opener = (group, path) -> MachineState.open(
-                group,
-                path,
-                resources,
-                MapListener.NONE,
-                new NodeVersions(Ticker.SYSTEM, self.node()),
-                new Changes(Ticker.SYSTEM));
-        Set<GroupId> stored = StoredGroups.lastEntries(metadata, self.cluster()).keySet();
+        ReplicatedState.Opener opener = MachineState.ofCopies(resources);
+        Map<GroupId, Long> stored = StoredGroups.lastEntries(metadata, self.cluster());
         Deque<GroupId> left = new ArrayDeque<>(List.of(GroupId.SYSTEM));
         while (!left.isEmpty()) {
             GroupId group = left.remove();
-            if (!stored.contains(group)) {
+            if (!stored.containsKey(group)) {
                 throw new IOException("it has no member of the metadata group " + group.value());
             }
             String work = group.value() + "/work";
@@ -86,7 +76,8 @@ public final class SurvivingGroups implements Closeable {
             try (ReplicatedState state =
                     StoppedMember.openNewest(metadata, self.cluster(), group, opener, path(work))) {
                 state.checkpoint(path(GroupImages.stateOf(group)));
-                applied.put(group, state.applied().index());
+                // The position of a backup counts Raft's own entries, which a state does not.
+                applied.put(group, Math.max(state.applied().index(), stored.get(group)));
                 version = Math.max(version, state.version());
                 timeMillis = Math.max(timeMillis, state.timeMillis());
                 if (group.isSystem()) {

@@ -129,6 +129,16 @@ public final class BackupRepository {
         return owner;
     }
 
+    /** The location, for contents that are no part of a backup. */
+    public BackupTarget target() {
+        return target.target();
+    }
+
+    /** The key for such contents. */
+    public RepositoryKey key() {
+        return target.key();
+    }
+
     /** Whether somebody who can read the location needs a key for the secrets in it. */
     public boolean isEncrypted() {
         return target.key().isEncrypting();

@@ -1,7 +1,9 @@
 package io.coffer.common.backup;
 
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Collection;
 import java.util.List;
 
@@ -28,6 +30,11 @@ public interface BackupTarget extends Closeable {
      * @throws DamagedException if it is there and can't be read any more
      */
     byte[] get(String name) throws IOException;
+
+    /** The same as a stream, for a content that may be longer than {@link #MAX_BYTES}. */
+    default InputStream open(String name) throws IOException {
+        return new ByteArrayInputStream(get(name));
+    }
 
     /** The names in a directory, without it, in any order; none if there is no such directory. */
     List<String> list(String directory) throws IOException;

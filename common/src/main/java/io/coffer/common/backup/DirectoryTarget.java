@@ -6,7 +6,9 @@ import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.StoragePaths;
 import java.io.FileNotFoundException;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -66,6 +68,26 @@ public final class DirectoryTarget implements BackupTarget {
             }
             return content.array();
         }
+    }
+
+    @Override
+    public InputStream open(String name) throws IOException {
+        StorageFile file = files.open(name, OpenMode.READ);
+        return new FilterInputStream(new StorageInput(file)) {
+            @Override
+            public int read(byte[] into, int offset, int length) throws DamagedException {
+                try {
+                    return super.read(into, offset, length);
+                } catch (IOException e) {
+                    throw new DamagedException(name + " in " + files + " can't be read: " + e.getMessage());
+                }
+            }
+
+            @Override
+            public void close() throws IOException {
+                file.close();
+            }
+        };
     }
 
     @Override

@@ -15,7 +15,7 @@ import javax.crypto.Mac;
  * The key of a repository, which seals contents under their names and makes names of contents. Where nothing is encrypted everybody may know it,
  * and a seal proves only that nothing was damaged. Layout: {@code docs/internals/formats/backup.md}. Thread-safe.
  */
-final class RepositoryKey {
+public final class RepositoryKey {
     static final int BYTES = 32;
 
     private static final byte VERSION = 1;
@@ -56,7 +56,7 @@ final class RepositoryKey {
         return HexFormat.of().formatHex(mac(naming, named));
     }
 
-    byte[] seal(String name, byte[] content) {
+    public byte[] seal(String name, byte[] content) {
         if (encrypting) {
             return sealer.sealAfter(new byte[] {VERSION, ENCRYPTED}, name, content);
         }
@@ -69,7 +69,7 @@ final class RepositoryKey {
     }
 
     /** @throws BackupException if it was damaged, was something else's, or has a newer form */
-    byte[] open(String name, byte[] sealed) throws BackupException {
+    public byte[] open(String name, byte[] sealed) throws BackupException {
         // A piece is only read for a closing record of a known version, so another version in it is damage.
         if (sealed.length > 0 && sealed[0] > VERSION && !name.startsWith(SealedTarget.PIECES)) {
             throw new BackupException(name + " was written by a newer release of Coffer, which has to read it");

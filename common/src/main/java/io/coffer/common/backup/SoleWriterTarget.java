@@ -1,6 +1,7 @@
 package io.coffer.common.backup;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,11 @@ public final class SoleWriterTarget implements BackupTarget {
     public byte[] get(String name) throws IOException {
         byte[] lease = leases.get(name);
         return lease == null ? target.get(name) : lease;
+    }
+
+    @Override
+    public InputStream open(String name) throws IOException {
+        return target.open(name);
     }
 
     @Override

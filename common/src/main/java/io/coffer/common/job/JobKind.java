@@ -52,7 +52,9 @@ public enum JobKind {
             Ownership.LEASE,
             Pause.REFUSED,
             "",
-            "Writes the backup of the metadata to the data disks, and verifies it."),
+            "Places the backup of the metadata on the data disks, renews its images, and verifies it."),
+    DISK_BACKUP_LOG(
+            Ownership.LEASE, Pause.REFUSED, "", "Adds each change of the metadata to the backup on the data disks."),
     DISK_BACKUP_SEEDS(
             Ownership.LEASE,
             Pause.REFUSED,

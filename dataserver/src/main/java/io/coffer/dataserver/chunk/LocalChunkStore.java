@@ -24,6 +24,7 @@ import io.coffer.dataserver.format.ChunkKey;
 import io.coffer.dataserver.format.DiskIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -152,6 +153,11 @@ public final class LocalChunkStore implements OwnChunks {
     /** @throws ChunkException DISK_FAILED if the disk isn't here */
     public HangWatch hangWatch(DiskId disk) throws ChunkException {
         return disk(disk).hangWatch();
+    }
+
+    /** Whether the log of the metadata backup was written to any disk so recently. */
+    public boolean hasLoggedWithin(Duration time) {
+        return disks.values().stream().anyMatch(disk -> disk.backups().wasAppendedWithin(time));
     }
 
     /** The metadata backup on a disk. The path of a disk that has gone may lead to an empty mount point, so nothing is written there. */

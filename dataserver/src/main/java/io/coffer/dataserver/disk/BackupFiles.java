@@ -2,6 +2,7 @@ package io.coffer.dataserver.disk;
 
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.backup.log.BackupLog;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.Destruction;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
@@ -39,6 +41,15 @@ public final class BackupFiles {
     /** The files that one call destroys, so that it ends long before the disk counts as hanging. */
     private static final int DROPPED_AT_ONCE = 20;
 
+    /** The call also ends with the file that reaches this many bytes. */
+    private static final long DROPPED_BYTES = 40 << 20;
+
+    /** A segment of the log grows by this many times the part that has reached its end, so that few syncs need the file system's journal. */
+    private static final int PARTS_AHEAD = 8;
+
+    /** The least that a segment grows by. */
+    private static final byte[] ZEROS = new byte[256 << 10];
+
     private static final Duration UNFINISHED_FOR = Duration.ofMinutes(10);
 
     private final FileSystem files;
@@ -47,6 +58,8 @@ public final class BackupFiles {
 
     /** The unfinished contents that this process has begun, with the times of their last parts. Guarded by the lock. */
     private final Map<String, Long> unfinished = new HashMap<>();
+
+    private volatile OptionalLong appendedNanos = OptionalLong.empty();
 
     /** A part of a content. */
     public record Part(ByteBuffer bytes, boolean more) {}
@@ -142,6 +155,47 @@ public final class BackupFiles {
         });
     }
 
+    /** Writes the next part of a log's segment. Zeros follow the last one. */
+    public void append(long generation, String name, long offset, ByteBuffer part, boolean sync) throws IOException {
+        String path = path(generation, name);
+        appendedNanos = OptionalLong.of(System.nanoTime());
+        change(generation, () -> {
+            long size = sizeOf(path);
+            if (offset > size) {
+                throw new FileNotFoundException("the beginning of " + name + " is missing");
+            }
+            long end = offset + part.remaining();
+            long ahead = end <= size || !sync || space.isTight()
+                    ? 0
+                    : Math.max(ZEROS.length, (long) PARTS_AHEAD * part.remaining());
+            space.requireRoomForBackup(Math.max(0, end + ahead - size), true);
+            if (offset == 0) {
+                files.createDirectories(StoragePaths.parent(path));
+            }
+            try (StorageFile file = files.open(path, OpenMode.CREATE)) {
+                try {
+                    file.write(part, offset);
+                    for (long at = 0; at < ahead; at += ZEROS.length) {
+                        file.write(ByteBuffer.wrap(ZEROS, 0, (int) Math.min(ZEROS.length, ahead - at)), end + at);
+                    }
+                } finally {
+                    space.countBackup(file.size() - size);
+                }
+                if (sync) {
+                    file.sync();
+                }
+            }
+            if (offset == 0) {
+                files.syncDirectory(StoragePaths.parent(path));
+            }
+        });
+    }
+
+    /** Whether a log was written here so recently. */
+    public boolean wasAppendedWithin(Duration time) {
+        return appendedNanos.stream().anyMatch(nanos -> System.nanoTime() - nanos < time.toNanos());
+    }
+
     private void complete(long generation, String name) throws IOException {
         String path = path(generation, name);
         if (name.startsWith(RECORDS) && files.exists(path(generation, PIECES))) {
@@ -195,9 +249,13 @@ public final class BackupFiles {
             throw new IllegalArgumentException("a later generation");
         }
         change(generation, () -> {
+            long bytes = 0;
             for (String file :
                     toDrop(generation, dropped).stream().limit(DROPPED_AT_ONCE).toList()) {
-                destroy(file);
+                if (bytes < DROPPED_BYTES) {
+                    bytes += sizeOf(file);
+                    destroy(file);
+                }
             }
             if (dropped < generation && toDrop(generation, dropped).isEmpty()) {
                 files.deleteRecursively(Long.toString(dropped));
@@ -231,7 +289,8 @@ public final class BackupFiles {
         List<String> found = new ArrayList<>();
         for (String name : files.list(root)) {
             String path = root + "/" + name;
-            if (List.of(RECORDS, PIECES, "known", "withdrawn", "leases").contains(name)) {
+            if (List.of(RECORDS, PIECES, BackupLog.LOG, BackupLog.STOPS, "known", "withdrawn", "leases")
+                    .contains(name)) {
                 files.list(path).forEach(inner -> found.add(path + "/" + inner));
             } else {
                 found.add(path);

@@ -26,7 +26,7 @@ record BackupCall(LocalChunkStore store, Backup request) implements CallStream.Q
     PendingCalls.Kind kind() {
         return switch (request.getAction()) {
             case GENERATIONS, LIST, GET -> PendingCalls.Kind.READ;
-            case PUT, DELETE, DROP, UNRECOGNIZED -> PendingCalls.Kind.WRITE;
+            case PUT, APPEND, DELETE, DROP, UNRECOGNIZED -> PendingCalls.Kind.WRITE;
         };
     }
 
@@ -69,6 +69,8 @@ record BackupCall(LocalChunkStore store, Backup request) implements CallStream.Q
             }
             case PUT ->
                 files.write(generation, name(0), offset, request.getPart().asReadOnlyByteBuffer(), request.getLast());
+            case APPEND ->
+                files.append(generation, name(0), offset, request.getPart().asReadOnlyByteBuffer(), request.getLast());
             case DELETE -> files.delete(generation, request.getNamesList());
             case DROP -> answer.setMore(files.drop(generation, request.getDropped()));
             case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown action");

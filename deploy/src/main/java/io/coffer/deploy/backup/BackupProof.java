@@ -3,6 +3,7 @@ package io.coffer.deploy.backup;
 import io.coffer.common.backup.BackupReader;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DamagedException;
+import io.coffer.common.backup.log.LogChain;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
@@ -62,7 +63,7 @@ public final class BackupProof {
     private void restoreInto(FileSystem directory, BackupReader backup) throws IOException {
         MetadataRestore restore = MetadataRestore.begin(directory);
         try {
-            RestoreSource source = new RestoreSource(target, backup, line -> {});
+            RestoreSource source = new RestoreSource(target, backup, LogChain.none(backup.summary()), line -> {});
             try (RestoredMetadata states = source.unpack(restore)) {
                 check.verify(source, states);
                 source.renew(states, Optional.empty());

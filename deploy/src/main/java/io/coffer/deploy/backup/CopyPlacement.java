@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Host;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class CopyPlacement {
 
     /**
      * Spreads the copies over as many sites, racks, hosts and drives as possible. A copy stays on an absent disk until that is lost, as a chunk does.
+     * Hosts with a metaserver are preferred, because some of them run for as long as anything is acknowledged.
      *
      * @param present the disks that have a copy
      * @param failing the disks that are chosen only if there are no others
@@ -50,6 +52,10 @@ public final class CopyPlacement {
                 .toList());
         Map<String, Integer> used = new HashMap<>();
         Set<DiskId> drained = drained(map);
+        Set<String> withMetaservers = map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER)
+                .map(Host::locationOf)
+                .collect(Collectors.toSet());
         Comparator<Disk> order =
                 Comparator.comparing((Disk disk) -> failing.contains(disk.id()) || drained.contains(disk.id()));
         for (int level = 0; level < 4; level++) {
@@ -58,6 +64,7 @@ public final class CopyPlacement {
                     disk -> used.getOrDefault(domains(map, disk).get(at), 0));
         }
         order = order.thenComparing(disk -> map.isDraining(disk.id()))
+                .thenComparing(disk -> !withMetaservers.contains(hostOf(map, disk)))
                 .thenComparing(disk -> !present.contains(disk.id()))
                 .thenComparingLong(disk -> -disk.freeBytes())
                 .thenComparing(disk -> disk.id().value());
@@ -98,9 +105,13 @@ public final class CopyPlacement {
         return new Member.Location(disk.node(), disk.id());
     }
 
+    private static String hostOf(ClusterMap map, Disk disk) {
+        return Host.locationOf(Objects.requireNonNull(map.nodes().get(disk.node())));
+    }
+
     /** The site, rack, host and drive. */
     private static List<String> domains(ClusterMap map, Disk disk) {
-        String host = Host.locationOf(Objects.requireNonNull(map.nodes().get(disk.node())));
+        String host = hostOf(map, disk);
         return List.of(
                 "site " + host.replaceFirst("/.*", ""),
                 "rack " + host.replaceFirst("/[^/]*$", ""),

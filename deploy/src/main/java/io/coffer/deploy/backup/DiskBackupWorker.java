@@ -10,6 +10,7 @@ import io.coffer.common.chunk.remote.RemoteBackupDisk;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
@@ -18,6 +19,7 @@ import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.Changes;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -33,7 +35,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -43,17 +44,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the backup on the data disks current, and reads it back every day. It runs in every metaserver, and works in the one that the {@link
- * DiskBackupState} names. Thread-safe.
+ * Places the copies of the backup on the data disks, gives them images, and stores their state. The {@link LogShipper} keeps them current
+ * between their images. It runs in every metaserver, and works in the one that the {@link DiskBackupState} names. Thread-safe.
  */
 public final class DiskBackupWorker implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(DiskBackupWorker.class);
     private static final Duration LOOKS = Duration.ofSeconds(5);
 
-    /** With the delay of a look, this leaves a backup half a minute. */
+    /** The least time between two rounds of images, and between two readings of the marks. */
     private static final Duration INTERVAL = Duration.ofSeconds(24);
 
-    private static final Duration VERIFIED_EVERY = Duration.ofDays(1);
+    /** A stopping server waits so long, so that the changes before its stop reach all copies while the groups still have their members. */
+    private static final Duration LINGERING = Duration.ofSeconds(1);
 
     /** A disk that has failed for so long loses its copy to another, and is avoided for {@link #AVOIDED_FOR}. */
     private static final Duration FAILING_AFTER = Duration.ofMinutes(1);
@@ -68,8 +70,15 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private final LongAdder writtenBytes = metrics.counter(
             "coffer.backup.disks.written.bytes",
             "Bytes that this server has written for the backup on the data disks, with all copies");
+    private final LongAdder imageRounds = metrics.counter(
+            "coffer.backup.disks.images", "Times that this server has taken images for the backup on the data disks");
+
     private final Parts parts;
+    private final Changes changes;
     private final Signal ended = new Signal();
+    private final CopyVerification verification = new CopyVerification(ended);
+    private final LogShipper shipper;
+    private final Scheduler.Running shipping;
     private final Scheduler.Running looks;
 
     /** Changed under this object's lock. */
@@ -79,7 +88,8 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private final Set<DiskId> clearing = new HashSet<>();
 
     private volatile DiskBackupState known = DiskBackupState.NONE;
-    private volatile @Nullable Verification verification;
+    private volatile Optional<Bound<RecoveryKeys>> lastKeys = Optional.empty();
+    private volatile int version;
     private volatile String seedProblem = "";
 
     /** The remaining fields belong to the job's thread. */
@@ -87,6 +97,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     private final List<DiskRound> rounds = new ArrayList<>();
     private long generation;
+    private DiskRound.@Nullable Moment marked;
     private String problem = "";
     private boolean hasWork;
 
@@ -108,10 +119,11 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    private record Verification(long generation, long begunMillis, Thread thread, CompletableFuture<String> problem) {}
-
     public DiskBackupWorker(Scheduler scheduler, Parts parts) {
         this.parts = parts;
+        this.changes = parts.source.meta().client().changes();
+        this.shipper = new LogShipper(parts.source.meta().cuts(), changes, parts.clock);
+        this.shipping = scheduler.start(shipper.job());
         metrics.gauge(
                 "coffer.backup.disks.behind.seconds",
                 "The time for which the backup on the data disks has been trying to catch up; 0 while it is current",
@@ -120,7 +132,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 "coffer.backup.disks.verified.age.seconds",
                 "The time since the backup on the data disks was read back; NaN if it never was",
                 () -> known.verifiedMillis() == 0 ? Double.NaN : secondsSince(known.verifiedMillis()));
-        this.looks = scheduler.start(Job.every(JobKind.DISK_BACKUP, LOOKS, this::look)
+        this.looks = scheduler.start(Job.every(JobKind.DISK_BACKUP, LOOKS, this::keepCopies)
                 .watching(Changes.Kind.DATA)
                 .awakeWhile(() -> hasWork)
                 .wokenBy(ended)
@@ -131,11 +143,17 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         return Math.max(0, parts.clock.millis() - millis) / 1000.0;
     }
 
-    private void look() throws BackupException {
+    private void keepCopies() throws BackupException {
         rounds.removeIf(DiskRound::hasEnded);
         rounds.forEach(DiskBackupWorker::keepImages);
         Optional<Bound<RecoveryKeys>> keys = parts.values.boundKeys();
         known = keys.isPresent() ? parts.values.state() : DiskBackupState.NONE;
+        lastKeys = keys;
+        if (keys.isPresent() && !hasLog()) {
+            version = parts.values
+                    .ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
+                    .version();
+        }
         ClusterMap map = parts.map.get();
         if (keys.isEmpty() || !isWriter(known, map)) {
             abandonAll();
@@ -149,17 +167,21 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         if (keys.get().value().generation() != generation || !known.writer().equals(Optional.of(parts.self()))) {
             abandonAll();
             generation = keys.get().value().generation();
+            marked = null;
         }
         List<DiskCopy> reachable = place(keys.get(), map);
+        boolean awaitsMarks = hasLog() && assignLogs(keys.get(), reachable);
         List<DiskCopy> outdated = outdated(reachable);
         // A copy that was still writing when the others began does not wait for their next round.
         if (outdated.stream().anyMatch(copy -> !copy.wasAttemptedWithin(INTERVAL))) {
             begin(outdated, reachable);
         }
         publish(reachable, known.marks());
-        verifyIfDue(reachable);
+        verification.beginIfDue(reachable, known, generation, parts.clock.millis());
         hasWork = !outdated.isEmpty()
-                || verification != null
+                || awaitsMarks
+                || known.behindSinceMillis() != 0
+                || verification.isPending()
                 || reachable.size() < copies.size()
                 || reachable.stream().anyMatch(copy -> copy.isWriting() || copy.isUnproven());
     }
@@ -194,7 +216,9 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             }
             if (!copy.problem().isEmpty()
                     && problem.isEmpty()
-                    && now - copy.behindSinceMillis() > FAILING_AFTER.toMillis()
+                    && shipper.problem().isEmpty()
+                    && copy.behindSinceMillis(now) != 0
+                    && now - copy.behindSinceMillis(now) > FAILING_AFTER.toMillis()
                     && Stream.ofNullable(map.disks().get(disk)).anyMatch(one -> CopyPlacement.answers(map, one))) {
                 avoidedSince.putIfAbsent(disk, now);
             }
@@ -209,13 +233,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
         List<DiskCopy> reachable = new ArrayList<>();
         for (Disk disk : chosen) {
-            DiskCopy copy = copies.computeIfAbsent(
-                    disk.id(),
-                    _ -> new DiskCopy(
-                            parts.disk(map, disk, generation),
-                            keys,
-                            parts.source,
-                            !known.disks().contains(disk.id())));
+            DiskCopy copy = copies.computeIfAbsent(disk.id(), _ -> newCopy(keys, map, disk));
             if (CopyPlacement.answers(map, disk)) {
                 copy.notePresence();
                 reachable.add(copy);
@@ -226,29 +244,60 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         return reachable;
     }
 
+    private DiskCopy newCopy(Bound<RecoveryKeys> keys, ClusterMap map, Disk disk) {
+        RemoteBackupDisk files = parts.disk(map, disk, generation);
+        return new DiskCopy(
+                files,
+                keys,
+                parts.source,
+                new CopyLog(files, keys.value(), parts.source.meta().cuts(), writtenBytes::add, ended::raise),
+                !known.disks().contains(disk.id()));
+    }
+
+    /** Gives the shipper its copies, with new marks if the last ones keep data that no backup needs. Returns whether newer ones are awaited. */
+    private boolean assignLogs(Bound<RecoveryKeys> keys, List<DiskCopy> reachable) throws BackupException {
+        DiskRound.Moment moment = marked;
+        boolean isOutdated = moment == null || hasPassed(moment);
+        if (moment == null || (isOutdated && System.nanoTime() - moment.nanos() >= INTERVAL.toNanos())) {
+            moment = new DiskRound.Moment(parts.clock.millis(), System.nanoTime(), parts.jobs.readMarks());
+            marked = moment;
+        }
+        shipper.assign(new LogShipper.Assignment(
+                keys,
+                reachable.stream().map(DiskCopy::log).toList(),
+                copies.values().stream().map(DiskCopy::log).toList(),
+                moment.marks()));
+        return isOutdated;
+    }
+
+    /** The copies that need images. Without a log, they do whenever the metadata have changed. */
     private List<DiskCopy> outdated(List<DiskCopy> reachable) throws BackupException {
         Map<DiskRound.Moment, Boolean> passed = new HashMap<>();
         List<DiskCopy> outdated = new ArrayList<>();
         for (DiskCopy copy : reachable) {
             Optional<DiskRound.Moment> written = copy.written();
-            if (written.isPresent() && !passed.containsKey(written.get())) {
+            if (!hasLog() && written.isPresent() && !passed.containsKey(written.get())) {
                 passed.put(written.get(), hasPassed(written.get()));
             }
-            if (!copy.isWriting()
-                    && (copy.isIncomplete() || written.map(passed::get).orElse(true))) {
+            boolean isDue = hasLog()
+                    ? copy.log().needsImages(parts.clock.millis())
+                    : written.map(passed::get).orElse(true);
+            if (!copy.isWriting() && (isDue || copy.isIncomplete())) {
                 outdated.add(copy);
             }
         }
         return outdated;
     }
 
+    /** Whether the cluster version lets the backup have a log. */
+    private boolean hasLog() {
+        return version >= KnownVersions.RELEASE_0_6;
+    }
+
     /** Whether the metadata have changed since a backup. The release of deleted data counts too, because their space waits for the next one. */
     private boolean hasPassed(DiskRound.Moment moment) throws BackupException {
-        Changes changes = parts.source.meta().client().changes();
-        for (Changes.Kind kind : Changes.Kind.values()) {
-            if (changes.calm(kind).toNanos() < System.nanoTime() - moment.nanos()) {
-                return true;
-            }
+        if (moment.hasChanges(changes)) {
+            return true;
         }
         for (Map.Entry<GroupId, Long> mark : moment.marks().entrySet()) {
             if (parts.values
@@ -275,6 +324,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             DiskRound round = new DiskRound(
                     parts.source.meta().takeImages(), new DiskRound.Moment(millis, begunNanos, marks), outdated.size());
             rounds.add(round);
+            imageRounds.increment();
             problem = "";
             outdated.forEach(copy -> copy.start(round, reachable.size(), bytes -> {
                 writtenBytes.add(bytes);
@@ -300,7 +350,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         long behindSince = oldest.isEmpty()
                 ? (copies.isEmpty() && known.generation() == 0 ? 0 : inherited)
                 : reachable.stream()
-                        .mapToLong(DiskCopy::behindSinceMillis)
+                        .mapToLong(copy -> copy.behindSinceMillis(now))
                         .filter(millis -> millis != 0)
                         .min()
                         .orElse(0);
@@ -313,7 +363,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                         .toList(),
                 oldest.map(DiskRound.Moment::marks).orElse(marks),
                 oldest.map(DiskRound.Moment::millis).orElse(known.takenMillis()),
-                complete != known.generation() ? 0 : verifiedMillis(),
+                complete != known.generation() ? 0 : verification.verifiedMillis(known, generation),
                 behindSince,
                 describe(reachable, behindSince),
                 known.cleared());
@@ -324,17 +374,9 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    private long verifiedMillis() {
-        Verification last = verification;
-        return last != null && last.generation == generation && "".equals(last.problem.getNow(null))
-                ? last.begunMillis
-                : known.verifiedMillis();
-    }
-
     private String describe(List<DiskCopy> reachable, long behindSince) {
-        Verification last = verification;
         return Stream.concat(
-                        Stream.of(problem, last == null ? "" : last.problem.getNow("")),
+                        Stream.of(problem, verification.problem(), behindSince == 0 ? "" : shipper.problem()),
                         Stream.concat(
                                 reachable.stream().map(DiskCopy::problem),
                                 Stream.of(
@@ -350,47 +392,6 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 .orElse("");
     }
 
-    /** A failed verification is repeated after the backup that repairs its damage. */
-    private void verifyIfDue(List<DiskCopy> reachable) {
-        long now = parts.clock.millis();
-        Verification last = verification;
-        boolean isDue = last != null
-                || reachable.stream().anyMatch(DiskCopy::isUnproven)
-                || Math.abs(now - known.verifiedMillis()) >= VERIFIED_EVERY.toMillis();
-        if (last != null && last.begunMillis == known.verifiedMillis()) {
-            verification = null;
-        } else if ((last == null
-                        || last.problem.isDone() && Math.abs(now - last.begunMillis) > FAILING_AFTER.toMillis())
-                && known.generation() == generation
-                && isDue
-                && !reachable.isEmpty()
-                && reachable.stream().allMatch(DiskCopy::isReadable)) {
-            CompletableFuture<String> outcome = new CompletableFuture<>();
-            Thread thread = Thread.ofPlatform()
-                    .daemon()
-                    .name("disk-backup-verify")
-                    .start(() -> {
-                        outcome.complete(verify(reachable, now));
-                        ended.raise();
-                    });
-            verification = new Verification(generation, now, thread, outcome);
-        }
-    }
-
-    /** Returns the problem, or an empty text. */
-    private static String verify(List<DiskCopy> reachable, long nowMillis) {
-        String found = "";
-        for (DiskCopy copy : reachable) {
-            try {
-                copy.verify(nowMillis);
-            } catch (IOException | RuntimeException e) {
-                found = DiskBackupState.VERIFICATION_FAILED + e.getMessage();
-                LOG.warn("the metadata backup on {} was not verified: {}", copy, e.getMessage());
-            }
-        }
-        return found;
-    }
-
     /** @param text empty if every disk that answers has its seed */
     void noteSeeds(String text) {
         if (!text.equals(seedProblem)) {
@@ -399,12 +400,13 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    /** Deletes the backup from a disk, unless that has been chosen for a copy or a new copy is not verified yet. Returns whether it has. */
+    /** Deletes the backup from a disk, unless that has been chosen for a copy, a new copy is not verified yet, or no copy has caught up. Returns whether it has. */
     boolean clearUnlessChosen(DiskId disk, RemoteBackupDisk files) throws IOException {
         synchronized (this) {
             if (copies.isEmpty()
                     || copies.containsKey(disk)
-                    || copies.values().stream().anyMatch(DiskCopy::isUnproven)) {
+                    || copies.values().stream().anyMatch(DiskCopy::isUnproven)
+                    || copies.values().stream().noneMatch(DiskCopy::isReadable)) {
                 return false;
             }
             clearing.add(disk);
@@ -422,11 +424,14 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private synchronized void abandonAll() {
         copies.values().forEach(DiskCopy::abandon);
         copies.clear();
-        Verification running = verification;
-        if (running != null) {
-            running.thread.interrupt();
-            verification = null;
-        }
+        shipper.assign(null);
+        verification.abandon();
+    }
+
+    /** The copies to which this server adds its last entries when it stops; empty if the backup has no log, or waits for a renewal. */
+    Optional<FinalEntries.Place> finalPlace() {
+        return lastKeys.filter(keys -> hasLog() && !keys.isPaused())
+                .map(keys -> new FinalEntries.Place(keys.value(), known, version));
     }
 
     @Override
@@ -436,7 +441,16 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     @Override
     public void close() throws InterruptedException {
-        looks.close();
+        try {
+            if (finalPlace().isPresent()
+                    && Stream.of(Changes.Kind.values())
+                            .anyMatch(kind -> changes.calm(kind).isZero())) {
+                Thread.sleep(LINGERING);
+            }
+        } finally {
+            looks.close();
+            shipping.close();
+        }
         List<DiskCopy> running = List.copyOf(copies.values());
         abandonAll();
         for (DiskCopy copy : running) {

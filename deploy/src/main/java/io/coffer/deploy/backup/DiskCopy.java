@@ -11,14 +11,20 @@ import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.backup.SoleWriterTarget;
 import io.coffer.common.backup.disk.RecoveryKeys;
+import io.coffer.common.backup.log.LogChain;
+import io.coffer.common.backup.log.LogPositions;
 import io.coffer.common.chunk.remote.RemoteBackupDisk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ClusterId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,11 +42,16 @@ public final class DiskCopy {
     /** A thread holds up to three copies of a piece, which is a quarter of this. */
     private static final long HEAP_PER_THREAD = 12L * PIECE_BYTES;
 
-    private static final Duration LONGEST_PACING = Duration.ofSeconds(5);
+    /** The pacing of images without which the copy is behind. */
+    private static final Duration URGENT_PACING = Duration.ofSeconds(5);
+
+    /** A log that lags for less than this does not count as behind, so that a busy cluster stores no state for each cut. */
+    private static final Duration USUAL_LAG = Duration.ofSeconds(3);
 
     private final RemoteBackupDisk disk;
     private final Bound<RecoveryKeys> keys;
     private final BackupSource source;
+    private final CopyLog log;
 
     /** Held while a backup is verified, which must not expire meanwhile. */
     private final ReentrantLock keeping = new ReentrantLock();
@@ -49,13 +60,15 @@ public final class DiskCopy {
     private volatile DiskRound.@Nullable Moment written;
     private volatile @Nullable Long attemptNanos;
     private volatile long behindSinceMillis;
+    private volatile long replacedBelow;
     private volatile long absentSinceMillis;
     private volatile boolean damaged;
     private volatile boolean unproven;
     private volatile String problem = "";
 
     /** @param isNew whether the disk has had no copy so far */
-    DiskCopy(RemoteBackupDisk disk, Bound<RecoveryKeys> keys, BackupSource source, boolean isNew) {
+    DiskCopy(RemoteBackupDisk disk, Bound<RecoveryKeys> keys, BackupSource source, CopyLog log, boolean isNew) {
+        this.log = log;
         this.unproven = isNew;
         this.disk = disk;
         this.keys = keys;
@@ -72,23 +85,39 @@ public final class DiskCopy {
                 () -> millis);
     }
 
-    /** The moment of the newest backup that this process has written here. */
+    /** The backup that is furthest, whatever its clock has said. */
+    static Optional<BackupSummary> newest(BackupListing listing) {
+        return listing.backups().stream()
+                .max(Comparator.comparingLong(
+                        backup -> LogChain.positionsOf(backup).sum()));
+    }
+
+    CopyLog log() {
+        return log;
+    }
+
+    /** The moment of the newest images or cut that this process has written here. */
     Optional<DiskRound.Moment> written() {
-        return Optional.ofNullable(written);
+        return Stream.concat(Stream.ofNullable(written), log.written().stream())
+                .max(Comparator.comparingLong(DiskRound.Moment::nanos));
     }
 
     /** The start of the first attempt since the last success; 0 if there is none. */
-    long behindSinceMillis() {
-        return behindSinceMillis;
+    long behindSinceMillis(long nowMillis) {
+        long ofLog = log.behindSinceMillis();
+        return LongStream.of(behindSinceMillis, Math.abs(nowMillis - ofLog) < USUAL_LAG.toMillis() ? 0 : ofLog)
+                .filter(millis -> millis != 0)
+                .min()
+                .orElse(0);
     }
 
-    /** Whether it needs a backup even if nothing has changed. */
+    /** Whether it needs images even if nothing has changed. */
     boolean isIncomplete() {
-        return written == null || behindSinceMillis != 0 || damaged;
+        return behindSinceMillis != 0 || damaged;
     }
 
     String problem() {
-        return problem;
+        return problem.isEmpty() ? log.problem() : problem;
     }
 
     boolean isWriting() {
@@ -100,9 +129,11 @@ public final class DiskCopy {
         return nanos != null && System.nanoTime() - nanos < time.toNanos();
     }
 
+    /** Is called before the images are taken. A copy whose log goes on meanwhile is not behind. */
     void noteAttempt(long millis) {
         attemptNanos = System.nanoTime();
-        if (behindSinceMillis == 0) {
+        replacedBelow = log.roll();
+        if (behindSinceMillis == 0 && (damaged || !log.hasImages())) {
             behindSinceMillis = millis;
         }
     }
@@ -112,6 +143,7 @@ public final class DiskCopy {
         if (absentSinceMillis == 0) {
             absentSinceMillis = millis;
         }
+        log.noteAbsence();
         if (!isWriting()) {
             written = null;
             behindSinceMillis = 0;
@@ -134,7 +166,7 @@ public final class DiskCopy {
 
     /** Whether it has a backup in which no damage is known. */
     boolean isReadable() {
-        return written != null && !damaged;
+        return written().isPresent() && !damaged;
     }
 
     /**
@@ -162,18 +194,25 @@ public final class DiskCopy {
     /** A damaged copy is of no use to a recovery, so it begins again. */
     private long write(DiskRound round, int threads) throws IOException {
         if (damaged) {
-            disk.clear();
+            written = null;
+            log.clear();
             damaged = false;
         }
         try {
             BackupRepository repository =
                     open(disk, keys.value(), source.identity().cluster(), round.moment.millis());
+            boolean isCut = round.images.version() >= KnownVersions.RELEASE_0_6;
+            long below = isCut ? log.beginAt(new LogPositions(round.images.applied()), repository, replacedBelow) : 0;
+            Duration pacing = log.hasImages() ? ImageCopy.GENTLE.longest() : URGENT_PACING;
             BackupSummary made;
             try (BackupWriter writer = repository.write()) {
-                new ImageCopy(threads, LONGEST_PACING).add(round.images, writer, _ -> {});
+                new ImageCopy(threads, pacing).add(round.images, writer, _ -> {});
                 made = source.finish(writer, round.images, keys);
             }
-            expire(repository, made, threads);
+            expire(repository, made, threads, below);
+            if (isCut) {
+                log.noteImages(made);
+            }
             written = round.moment;
             behindSinceMillis = 0;
             problem = "";
@@ -184,14 +223,17 @@ public final class DiskCopy {
         }
     }
 
-    /** An expiry reads the new pieces back before it deletes the older backup. */
-    private void expire(BackupRepository repository, BackupSummary made, int threads) throws IOException {
+    /** An expiry reads the new pieces back before it deletes the older backup and the segments below a number. */
+    private void expire(BackupRepository repository, BackupSummary made, int threads, long below) throws IOException {
         if (keeping.tryLock()) {
             try {
                 BackupListing listing = readableBackups(repository);
                 repository.expireBefore(made, threads);
                 if (repository.markedAsDamaged(listing).contains(made.id())) {
                     throw new DamagedException(disk + " has not returned the bytes that were written");
+                }
+                if (below > 0) {
+                    log.expire(repository, made, below);
                 }
             } finally {
                 keeping.unlock();
@@ -221,9 +263,9 @@ public final class DiskCopy {
         try {
             BackupRepository repository =
                     open(disk.uncached(), keys.value(), source.identity().cluster(), nowMillis);
-            repository
-                    .read(readableBackups(repository).backups().getFirst().id())
-                    .verify(_ -> {});
+            BackupSummary newest = newest(readableBackups(repository)).orElseThrow();
+            repository.read(newest.id()).verify(_ -> {});
+            log.verify(repository, newest);
             unproven = false;
         } catch (BackupException e) {
             damaged = true;
@@ -235,6 +277,7 @@ public final class DiskCopy {
 
     /** Ends a running backup. */
     void abandon() {
+        log.abandon();
         Thread running = thread;
         if (running != null) {
             running.interrupt();

@@ -1,9 +1,11 @@
 package io.coffer.deploy.backup;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.Changes;
 import io.coffer.metaserver.image.MetadataImages;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** One set of images that is written to several disks. They give their space back when the last copy has ended. Thread-safe. */
 final class DiskRound {
@@ -12,11 +14,17 @@ final class DiskRound {
     private final AtomicInteger users;
 
     /**
-     * The time before the images were taken.
+     * The time before images or a cut were taken.
      *
      * @param marks the clocks of the groups' reclaim queues
      */
-    record Moment(long millis, long nanos, Map<GroupId, Long> marks) {}
+    record Moment(long millis, long nanos, Map<GroupId, Long> marks) {
+        /** Whether the metadata may have changed since. */
+        boolean hasChanges(Changes changes) {
+            return Stream.of(Changes.Kind.values())
+                    .anyMatch(kind -> changes.calm(kind).toNanos() < System.nanoTime() - nanos);
+        }
+    }
 
     DiskRound(MetadataImages images, Moment moment, int copies) {
         this.images = images;

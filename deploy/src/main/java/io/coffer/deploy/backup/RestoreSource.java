@@ -9,6 +9,8 @@ import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.DamagedException;
+import io.coffer.common.backup.log.BackupLog;
+import io.coffer.common.backup.log.LogChain;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
@@ -40,6 +42,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -56,16 +59,20 @@ public final class RestoreSource implements Closeable {
 
     private final BackupTarget target;
     private final BackupReader backup;
+    private final LogChain log;
     private final Consumer<String> out;
     private final AtomicLong lost = new AtomicLong();
     private Consumer<String> display = _ -> {};
     private final Map<String, byte[]> belongings = new TreeMap<>();
 
-    public RestoreSource(BackupTarget target, BackupReader backup, Consumer<String> out) throws IOException {
+    /** @param log continues the backup */
+    public RestoreSource(BackupTarget target, BackupReader backup, LogChain log, Consumer<String> out)
+            throws IOException {
+        this.log = log;
         this.target = target;
         this.backup = backup;
         this.out = out;
-        ClusterPoint point = backup.summary().point();
+        ClusterPoint point = log.summary().point();
         if (!KnownVersions.OWN.include(point.clusterVersion())) {
             throw new BackupException(
                     "the backup is of version " + point.clusterVersion() + " of the cluster, and this program knows "
@@ -89,7 +96,9 @@ public final class RestoreSource implements Closeable {
         try {
             BackupRepository repository = BackupRepository.openToRead(target, place.backupKey());
             String id = wanted.isPresent() ? wanted.get() : newest(repository.list(), WallClock.SYSTEM.now());
-            return new RestoreSource(target, repository.read(id), out);
+            BackupReader backup = repository.read(id);
+            BackupLog log = BackupLog.of(repository);
+            return new RestoreSource(target, backup, LogChain.find(backup.summary(), log, List.of(log)), out);
         } catch (IOException | RuntimeException e) {
             target.close();
             throw e;
@@ -119,7 +128,7 @@ public final class RestoreSource implements Closeable {
     }
 
     public BackupSummary summary() {
-        return backup.summary();
+        return log.summary();
     }
 
     /** The migration that {@link #unpack} carries out if it is due. */
@@ -171,19 +180,19 @@ public final class RestoreSource implements Closeable {
     }
 
     /**
-     * Copies the groups' files, verifies them by the backup's digests and by their own checksums, and opens them.
+     * Copies the groups' files, verifies them by the backup's digests and by their own checksums, applies the log, and opens them.
      *
      * @throws DamagedFileException with a path in the backup, if a file was damaged or missing when the backup was made
      */
     public RestoredMetadata unpack(MetadataRestore restore) throws IOException {
         copyGroups(restore);
-        Set<GroupId> groups = summary().point().appliedIndexes().keySet();
+        Set<GroupId> groups = backup.summary().point().appliedIndexes().keySet();
         try {
             restore.verify(groups);
         } catch (DamagedFileException e) {
             throw e.renamed(restore.files().realPath("").orElseThrow() + "/", BackupSource.GROUPS);
         }
-        return restore.open(groups);
+        return restore.open(restore.replay(groups, log));
     }
 
     private void copyGroups(MetadataRestore restore) throws IOException {

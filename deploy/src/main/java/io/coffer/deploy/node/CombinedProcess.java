@@ -38,9 +38,9 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
     /** This file in the dataserver's directory makes the other roles wait until {@code coffer recover} has ended. */
     public static final String AWAITS_RECOVERY = "awaits-recovery";
 
-    /** Requests in flight still need the roles after theirs. */
+    /** Requests in flight still need the roles after the gateway, and the metaserver writes its last entries to the data disks. */
     private static final List<Node.Role> CLOSING_ORDER =
-            List.of(Node.Role.GATEWAY, Node.Role.DATASERVER, Node.Role.METASERVER);
+            List.of(Node.Role.GATEWAY, Node.Role.METASERVER, Node.Role.DATASERVER);
 
     /** A start that hangs on a disk does not notice that it is interrupted. */
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(30);

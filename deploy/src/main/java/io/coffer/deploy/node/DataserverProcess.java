@@ -63,6 +63,9 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
     /** Writes and reads under way may take so long to end. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
+    /** If all hosts stop at once, the metaservers need about this long to bring the backup on the disks up to date. */
+    private static final Duration AWAITING_BACKUP = Duration.ofSeconds(3);
+
     /** Connections to health and metrics. */
     private static final int MAX_CONNECTIONS = 64;
 
@@ -160,6 +163,9 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
                     Optional.empty(),
                     MAX_CONNECTIONS,
                     new HealthService(Optional::empty, context.metrics()::scrape)));
+            if (!environment.local().hasMetaserver()) {
+                resources.add(this::awaitBackup);
+            }
             started = true;
         } finally {
             if (!started) {
@@ -171,6 +177,12 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
     public static DataserverProcess start(DataserverConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
         return new DataserverProcess(config, environment);
+    }
+
+    private void awaitBackup() throws InterruptedException {
+        if (data.chunkStore().hasLoggedWithin(AWAITING_BACKUP)) {
+            Thread.sleep(AWAITING_BACKUP);
+        }
     }
 
     /** Opens the disks without waiting for those that hang. */

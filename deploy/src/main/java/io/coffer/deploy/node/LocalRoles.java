@@ -98,6 +98,10 @@ public final class LocalRoles {
         return TimedCalls.of(metadata, node.clock(), new SecureRandom(), CALL_TIMEOUT);
     }
 
+    boolean hasMetaserver() {
+        return roles.contains(Node.Role.METASERVER);
+    }
+
     boolean isShared() {
         return roles.size() > 1;
     }
@@ -217,7 +221,7 @@ public final class LocalRoles {
 
     /** All metadata groups. A caller that was told to end is left to its own client, which refuses it. */
     MetadataClient metadata(NodeIdentity caller, RemovedNodeExit removal, MetadataClient remote) {
-        if (!roles.contains(Node.Role.METASERVER)) {
+        if (!hasMetaserver()) {
             return remote;
         }
         CompletableFuture<MetadataClient> direct = metaserver.thenApply(

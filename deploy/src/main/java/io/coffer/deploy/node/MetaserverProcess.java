@@ -102,6 +102,7 @@ public final class MetaserverProcess implements RoleProcess {
             resources.add(TraceSender.start(
                     config.tracing(), "coffer-metaserver", config.node().name()));
             JoinedNode node = resources.add(enter(config.hosts(), environment, random));
+            CloseStack afterGroups = resources.add(new CloseStack());
             MetaServer meta = resources.add(open(node, raft, random));
             ConfiguredToken.checkCluster(
                     config.node(), node.identity(), meta.storedMap().orElse(ClusterMap.EMPTY));
@@ -126,7 +127,7 @@ public final class MetaserverProcess implements RoleProcess {
 
             Supplier<ClusterMap> map = meta.watch()::current;
             resources.add(environment.local().offer(meta));
-            RemoteChunkStores remote = resources.add(node.chunkStores(map, null, ChunkClientOptions.DEFAULT));
+            RemoteChunkStores remote = afterGroups.add(node.chunkStores(map, null, ChunkClientOptions.DEFAULT));
             ChunkStores stores = environment.local().chunkStores(node.identity().node(), remote);
             MetadataClient metadata = meta.client();
             ClusterVersion.await(metadata, config.node().directory());
@@ -172,7 +173,7 @@ public final class MetaserverProcess implements RoleProcess {
                     List.of(config.node().directory()),
                     TreeMap::new,
                     (backup, states) -> ClusterRestore.Secrets.of(backup, states, context.random()));
-            role.startDiskBackup(gateway, source, remote, key);
+            afterGroups.add(role.startDiskBackup(gateway, source, remote, key));
             this.admin = gateway.serveAdminOnly();
             resources.add(environment.local().offer(context.node(), context.metrics()));
             environment.local().joined(node, metadata);

@@ -77,7 +77,7 @@ public final class ServingCheck {
     private static BackupException refusal(int running, int all) {
         return new BackupException(
                 ("%d of the cluster's %d metaservers answer, so it needs no recovery, and nothing was changed."
-                                + " To add a reinstalled host, run 'coffer admin token create --role host --bare' on another one, and its line here")
+                                + " To add a reinstalled host, run 'coffer admin token create --role host --bare' on another one, and its line here. To go back to an older backup, stop every host first")
                         .formatted(running, all));
     }
 

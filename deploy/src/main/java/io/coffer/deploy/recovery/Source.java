@@ -1,16 +1,18 @@
 package io.coffer.deploy.recovery;
 
 import io.coffer.common.backup.BackupException;
-import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupListing;
 import io.coffer.common.backup.BackupReader;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DamagedException;
+import io.coffer.common.backup.log.BackupLog;
+import io.coffer.common.backup.log.LogChain;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.deploy.backup.BackupSource;
+import io.coffer.deploy.backup.RestoreSource;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,9 +32,10 @@ import java.util.function.Consumer;
  * A state of the metadata that a recovery can begin with.
  *
  * @param label its location, for people
+ * @param log continues the backup
  * @param isSurvivor whether it is the state of one metaserver, whose groups may have been behind by different amounts
  */
-record Source(String label, BackupTarget target, BackupReader backup, boolean isSurvivor) {
+record Source(String label, BackupTarget target, BackupReader backup, LogChain log, boolean isSurvivor) {
     private static final Duration RECENT = Duration.ofMinutes(1);
 
     /** A restore raises all positions, so this also orders the states from before and after one. */
@@ -42,10 +45,14 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
                     .mapToLong(Long::longValue)
                     .sum());
 
-    /** All readable backups in a location. */
-    static List<Source> in(BackupTarget target, BackupKey key, String label, Consumer<String> trouble)
+    /**
+     * All readable backups in a location. One that a log continues is also listed without it, in case that the log cannot be applied.
+     *
+     * @param stops the locations whose stops may continue its log
+     */
+    static List<Source> in(BackupRepository repository, List<BackupLog> stops, String label, Consumer<String> trouble)
             throws IOException {
-        BackupRepository repository = BackupRepository.openToRead(target, key);
+        BackupTarget target = repository.target();
         BackupListing listing = repository.list();
         listing.unreadable().values().forEach(trouble);
         List<Source> found = new ArrayList<>();
@@ -54,13 +61,22 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
                 BackupReader backup = repository.read(summary.id());
                 boolean isSurvivor =
                         backup.entries().stream().anyMatch(file -> file.path().equals(FormerMetaserver.MARK));
+                LogChain images = LogChain.none(summary);
+                LogChain log = isSurvivor ? images : LogChain.find(summary, BackupLog.of(repository), stops);
                 found.add(new Source(
-                        isSurvivor ? "the metaserver " + nameIn(backup) : label, target, backup, isSurvivor));
+                        isSurvivor ? "the metaserver " + nameIn(backup) : label, target, backup, log, isSurvivor));
+                if (log.length() > 0) {
+                    found.add(new Source(label + ", without its log", target, backup, images, false));
+                }
             } catch (DamagedException e) {
                 trouble.accept(String.valueOf(e.getMessage()));
             }
         }
         return found;
+    }
+
+    RestoreSource open(Consumer<String> out) throws IOException {
+        return new RestoreSource(target, backup, log, out);
     }
 
     private static String nameIn(BackupReader backup) throws IOException {
@@ -91,7 +107,7 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
 
     private boolean isBehind(Source other) {
         return !other.isSurvivor
-                && backup.summary().point().isBehind(other.backup.summary().point());
+                && log.summary().point().isBehind(other.log.summary().point());
     }
 
     /** Empty if it is damaged, which a restore of this source then reports. */
@@ -104,10 +120,10 @@ record Source(String label, BackupTarget target, BackupReader backup, boolean is
     }
 
     private Map<GroupId, Long> positions() {
-        return backup.summary().point().appliedIndexes();
+        return log.end().positions().indexes();
     }
 
     Instant time() {
-        return backup.summary().time().truncatedTo(ChronoUnit.SECONDS);
+        return log.summary().time().truncatedTo(ChronoUnit.SECONDS);
     }
 }

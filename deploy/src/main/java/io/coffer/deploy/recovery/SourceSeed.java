@@ -29,7 +29,7 @@ public final class SourceSeed {
                 .orElseThrow(
                         () -> new BackupException(
                                 "this host has no source of metadata: give the recovery key with --key-file, name an outside backup with --from, or run this command on a host whose metaserver has survived"));
-        RestoreSource backup = new RestoreSource(source.target(), source.backup(), _ -> {});
+        RestoreSource backup = source.open(_ -> {});
         if (backup.isOfSingleNode()) {
             throw new BackupException("the backup is of a single node: use 'coffer restore'");
         }

@@ -2,11 +2,13 @@ package io.coffer.deploy.recovery;
 
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupKey;
+import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.backup.log.BackupLog;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.remote.RemoteBackupDisk;
 import io.coffer.common.cluster.Node;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Finds the states of the metadata that a recovery can choose from. Closing it closes the outside backup. Used by one thread. */
@@ -33,6 +36,13 @@ public final class Sources implements Closeable {
     private final Consumer<String> out;
     private final List<Source> found = new ArrayList<>();
     private Optional<BackupTarget> outside = Optional.empty();
+
+    /** The id of the outside backup that the operator has chosen. */
+    private Optional<String> chosen = Optional.empty();
+
+    /** The locations on the disks that the key opens, by their generations. */
+    private final Map<Long, List<BackupRepository>> opened = new TreeMap<>();
+
     private long highestGeneration;
     private long highestOpened;
     /** The most versions of the cluster key in a seed that the key opens. */
@@ -50,11 +60,18 @@ public final class Sources implements Closeable {
         this.out = out;
     }
 
-    public void addOutside(BackupPlace place) throws IOException {
+    /** @param id the backup to go back to, whatever later states there are; empty for none */
+    public void addOutside(BackupPlace place, Optional<String> id) throws IOException {
         outside = Optional.of(place.open());
-        List<Source> backups = Source.in(outside.get(), place.backupKey(), "the backup in " + place, out);
+        BackupRepository repository = BackupRepository.openToRead(outside.get(), place.backupKey());
+        List<Source> backups = Source.in(repository, List.of(BackupLog.of(repository)), "the backup in " + place, out);
         if (backups.isEmpty()) {
             throw new BackupException("there is no complete backup in " + place);
+        }
+        chosen = id;
+        if (backups.stream().noneMatch(this::isAllowed)) {
+            throw new BackupException("there is no readable backup '" + id.orElseThrow() + "' in " + place
+                    + ": 'coffer admin backup list' shows their ids");
         }
         found.addAll(backups);
     }
@@ -62,7 +79,8 @@ public final class Sources implements Closeable {
     /** Adds the exported state of this host's own metaserver, if there is one. */
     void addSurvivor(FileSystem directory) throws IOException {
         if (directory.exists("backups")) {
-            found.addAll(Source.in(new DirectoryTarget(directory), BackupKey.NONE, "", out));
+            found.addAll(Source.in(
+                    BackupRepository.openToRead(new DirectoryTarget(directory), BackupKey.NONE), List.of(), "", out));
         }
     }
 
@@ -76,6 +94,10 @@ public final class Sources implements Closeable {
                 out.accept("A disk cannot be searched for backups: " + e.getMessage());
             }
         }));
+        if (chosen.isPresent()) {
+            return;
+        }
+        opened.values().forEach(this::addCopies);
         if (hasSkipped()) {
             String later = "disks have a later backup that "
                     + (key.isPresent() ? "this recovery key does not open" : "needs --key-file")
@@ -83,8 +105,7 @@ public final class Sources implements Closeable {
                     + Instant.ofEpochMilli(highestUsed).truncatedTo(ChronoUnit.SECONDS) + " or earlier.";
             // Without a key, the backup is certain to be later only if its generation began after every other source.
             boolean isLater = key.isPresent()
-                    || found.stream()
-                            .allMatch(source -> source.backup().summary().time().toEpochMilli() < highestUsed);
+                    || found.stream().allMatch(source -> source.log().end().millis() < highestUsed);
             if (isLater && !skipsLater) {
                 throw new BackupException(
                         "no object was changed, because the " + later
@@ -99,28 +120,42 @@ public final class Sources implements Closeable {
         try {
             byte[] seed = files.get(Seed.NAME);
             highestUsed = Math.max(highestUsed, generation);
-            Optional<Seed> opened = key.flatMap(one -> Seed.open(seed, one));
-            if (opened.isPresent()) {
+            Optional<Seed> known = key.flatMap(one -> Seed.open(seed, one));
+            if (known.isPresent()) {
                 knownVersions = Math.max(
-                        knownVersions, opened.get().openClusterKey().versions().size());
+                        knownVersions, known.get().openClusterKey().versions().size());
                 highestOpened = Math.max(highestOpened, generation);
             }
         } catch (FileNotFoundException | DamagedException e) {
             // The backup itself needs no seed.
         }
-        if (files.list("backups").isEmpty()) {
+        if (files.list("backups").isEmpty() && files.list(BackupLog.STOPS).isEmpty()) {
             return;
         }
         highestUsed = Math.max(highestUsed, generation);
         if (key.isPresent()) {
             try {
-                found.addAll(Source.in(files, key.get().backupKey(), "the backup on " + files, out));
+                BackupRepository repository =
+                        BackupRepository.openToRead(files, key.get().backupKey());
+                opened.computeIfAbsent(generation, _ -> new ArrayList<>()).add(repository);
                 highestOpened = Math.max(highestOpened, generation);
             } catch (DamagedException e) {
                 out.accept(String.valueOf(e.getMessage()));
             } catch (BackupException e) {
                 // It has another key.
                 hasUnopened = true;
+            }
+        }
+    }
+
+    /** Any disk of a generation may have the stop of a metaserver, which continues the logs on all others. */
+    private void addCopies(List<BackupRepository> generation) {
+        List<BackupLog> stops = generation.stream().map(BackupLog::of).toList();
+        for (BackupRepository copy : generation) {
+            try {
+                found.addAll(Source.in(copy, stops, "the backup on " + copy.target(), out));
+            } catch (IOException e) {
+                out.accept("A disk cannot be searched for backups: " + e.getMessage());
             }
         }
     }
@@ -140,11 +175,6 @@ public final class Sources implements Closeable {
         return highestUsed > highestOpened;
     }
 
-    /** Whether the disks have a backup under another key. */
-    boolean hasUnopened() {
-        return hasUnopened;
-    }
-
     /** Whether the newest source so far has a cluster key from a renewal that a seed knows nothing of. */
     boolean hasOutgrown(Seed seed) throws IOException {
         List<Source> ordered = newestFirst(false);
@@ -159,6 +189,23 @@ public final class Sources implements Closeable {
 
     boolean isOutside(Source source) {
         return outside.equals(Optional.of(source.target()));
+    }
+
+    /** Whether the operator has chosen this source, or has left the choice to the recovery. */
+    boolean isAllowed(Source source) {
+        return chosen.isEmpty()
+                || (isOutside(source) && source.backup().summary().id().equals(chosen.get()));
+    }
+
+    /** The advice when no source could be restored. */
+    String remedy() {
+        if (chosen.isPresent()) {
+            return "the backup " + chosen.get() + " does not restore: name another one with --backup";
+        }
+        return "these hosts have no intact backup of the metadata: bring further disks, or name an outside backup with --from"
+                + (hasUnopened
+                        ? ". The disks have one under another recovery key: if this key had only just replaced that one, use the earlier key with --skip-later-backup"
+                        : "");
     }
 
     List<Source> newestFirst(boolean hasSplits) {

@@ -11,6 +11,7 @@ import io.coffer.deploy.backup.BackupShelf;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.backup.BackupWorker;
 import io.coffer.deploy.backup.DiskBackupWorker;
+import io.coffer.deploy.backup.FinalEntries;
 import io.coffer.deploy.backup.HostSurvey;
 import io.coffer.deploy.backup.SeedKeeper;
 import io.coffer.deploy.config.LifecycleConfig;
@@ -98,8 +99,13 @@ public final class MetaserverRole {
         return source;
     }
 
-    /** Starts to keep the backup on the data disks of a cluster. */
-    public void startDiskBackup(GatewayRole admin, BackupSource source, RemoteChunkStores stores, LiveClusterKey key) {
+    /**
+     * Starts to keep the backup on the data disks of a cluster.
+     *
+     * @return its last step, to be closed after the metaserver
+     */
+    public FinalEntries startDiskBackup(
+            GatewayRole admin, BackupSource source, RemoteChunkStores stores, LiveClusterKey key) {
         DiskBackups values = admin.gateway().diskBackups();
         DiskBackupWorker.Parts parts =
                 new DiskBackupWorker.Parts(source, values, admin.gateway().backups(), stores, map, context.clock());
@@ -107,6 +113,7 @@ public final class MetaserverRole {
         context.metrics().observe(writer);
         HostSurvey hosts = new HostSurvey(values, context.metadata().changes(), admin.gateway()::nodeSettings, key);
         context.resources().add(context.scheduler().start(new SeedKeeper(parts, writer, hosts).job()));
+        return new FinalEntries(parts, writer);
     }
 
     /** The reason why the metadata groups cannot serve now; empty if they can. It does not wait for any disk. */

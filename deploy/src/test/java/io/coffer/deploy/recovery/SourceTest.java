@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupOwner;
+import io.coffer.common.backup.BackupReader;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupWriter;
 import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.DirectoryTarget;
+import io.coffer.common.backup.log.LogChain;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.fault.CrashableFileSystem;
@@ -31,7 +33,8 @@ final class SourceTest {
         try (BackupWriter writer = repository.write()) {
             String id = writer.finish(new ClusterPoint("1", 1, new TreeMap<>(Map.of(GroupId.SYSTEM, position))))
                     .id();
-            return new Source("position " + position, target, repository.read(id), isSurvivor);
+            BackupReader backup = repository.read(id);
+            return new Source("position " + position, target, backup, LogChain.none(backup.summary()), isSurvivor);
         }
     }
 

@@ -69,6 +69,7 @@ public final class ConsensusGroup implements Proposer {
     private final LogCompaction compaction;
     private final Followers followers;
     private final LogWatch logWatch;
+    private final CommittedLog committed;
     private final LeadershipCheck leadership;
     private final LongAdder received = new LongAdder();
     private final ReadBarrier barrier = new ReadBarrier(this::checkLeadership);
@@ -105,6 +106,7 @@ public final class ConsensusGroup implements Proposer {
                 new LeadershipCheck(division, () -> request(OrderedAsync.DUMMY, RaftClientRequest.readRequestType()));
         RaftLog log = division.getRaftLog();
         this.logWatch = new LogWatch(LogLock.of(log), () -> lastEntry(log), log::getFlushIndex);
+        this.committed = new CommittedLog(group, log, machine);
         copies.opened(division.getRaftLog(), machine.retention(), machine.integrity());
     }
 
@@ -220,6 +222,10 @@ public final class ConsensusGroup implements Proposer {
 
     boolean copiesAnswer() {
         return copies.answer();
+    }
+
+    public CommittedLog log() {
+        return committed;
     }
 
     /** The last entry applied here. */
@@ -435,12 +441,11 @@ public final class ConsensusGroup implements Proposer {
     public RaftFigures figures() {
         RaftLog log = division.getRaftLog();
         long last = logWatch.lastEntry();
-        long committed = log.getLastCommittedIndex();
         return new RaftFigures(
                 division.getRaftConf().getCurrentPeers().size(),
                 division.getInfo().getCurrentTerm(),
                 last,
-                committed,
+                log.getLastCommittedIndex(),
                 followers.greatestLag(last),
                 Math.max(0, last + 1 - Math.max(0, log.getStartIndex())),
                 Math.max(0, appliedIndex() - machine.checkpointer().newestIndex()),

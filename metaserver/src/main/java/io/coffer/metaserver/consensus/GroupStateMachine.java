@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -62,6 +63,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
     private final GuardedState state;
     private final Checkpointer checkpointer;
 
+    private final ApplyTimes applyTimes = new ApplyTimes();
     private volatile long timeMillis;
     private volatile Failures failures = Failures.UNKNOWN;
     private volatile ChangesHash changes = ChangesHash.NONE;
@@ -123,6 +125,10 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
 
     Checkpointer checkpointer() {
         return checkpointer;
+    }
+
+    ApplyTimes applyTimes() {
+        return applyTimes;
     }
 
     FileSystem logDirectory() {
@@ -239,6 +245,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
 
     private void apply(LogPosition at, LogEntryProto entry, @Nullable Proposal proposal) throws IOException {
         copies.awaitStored(at.index());
+        applyTimes.note(at.term(), at.index());
         // Without a state, a checkpoint that holds this entry is about to be opened.
         Optional<List<Outcome>> outcomes = state.use(open -> applyIfNew(open, at, entry, proposal), Optional.empty());
         // Outside the guard, because the proposer may make its next proposal on this thread.
@@ -268,7 +275,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
         return Optional.of(outcomes);
     }
 
-    private boolean isToBeSkipped(LogPosition at) {
+    boolean isToBeSkipped(LogPosition at) {
         return settings.skipped().contains(new SkippedEntry(group, at));
     }
 
@@ -295,6 +302,12 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
             updateLastAppliedTermIndex(term, index);
         }
         checkpointer.seen(index, 0, 0);
+    }
+
+    /** Ratis calls this before it declares a leader ready. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        applyTimes.note(term, index);
     }
 
     /** Ratis' own reads only ask whether a read is allowed; the answer is given by {@link GuardedState#answer}. */
@@ -379,6 +392,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
     /** This server leads, and has applied everything that was committed before. */
     @Override
     public void notifyLeaderReady() {
+        applyTimes.leads();
         ready.complete(null);
         state.leadershipGained();
     }

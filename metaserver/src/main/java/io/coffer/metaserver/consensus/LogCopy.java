@@ -16,6 +16,7 @@ import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
+import org.apache.ratis.util.function.CheckedConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,6 +144,13 @@ final class LogCopy implements Closeable {
     /** The entries of a log behind the one with this index. */
     static List<LogEntryProto> entriesBehind(FileSystem directory, long index) throws IOException {
         List<LogEntryProto> found = new ArrayList<>();
+        forEachBehind(directory, index, found::add);
+        return found;
+    }
+
+    /** The same with one segment in memory at a time. */
+    static void forEachBehind(FileSystem directory, long index, CheckedConsumer<LogEntryProto, IOException> action)
+            throws IOException {
         for (Segment segment : segments(directory)) {
             if (segment.last() <= index) {
                 continue;
@@ -152,11 +160,10 @@ final class LogCopy implements Closeable {
             for (int behind; (behind = LogTail.recordEnd(content, at)) > 0; at = behind) {
                 LogEntryProto entry = LogTail.entry(content, at, behind);
                 if (entry.getIndex() > index) {
-                    found.add(entry);
+                    action.accept(entry);
                 }
             }
         }
-        return found;
     }
 
     /** The index of the first entry; that of the next one if there is none. */

@@ -8,8 +8,9 @@ import java.util.List;
  * @param name the image's name in its {@link ImageSource}
  * @param applied the last log entry that it has for sure
  * @param version the cluster version that the group had reached
+ * @param isPaused whether the group is paused for a split; only an advanced image knows that
  */
-public record GroupImage(String name, long applied, int version, List<File> files) {
+public record GroupImage(String name, long applied, int version, boolean isPaused, List<File> files) {
     public GroupImage {
         files = List.copyOf(files);
     }

@@ -12,6 +12,9 @@ public interface ImageSource {
     /** Makes an image with every command that was acknowledged before the call. The group goes on meanwhile. */
     GroupImage take(GroupId group) throws IOException;
 
+    /** Replaces an image by one to which the group's log is applied up to a committed entry. */
+    GroupImage advance(String image, long through) throws IOException;
+
     /** Fills {@code target} from one of an image's files. */
     void read(String image, String file, long offset, ByteBuffer target) throws IOException;
 

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.image;
 
+import io.coffer.common.backup.log.LogRun;
 import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.GroupId;
@@ -8,9 +9,12 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.time.Ticker;
+import io.coffer.metaserver.consensus.CommittedLog;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.GroupImages;
+import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.consensus.RaftNode;
+import io.coffer.metaserver.consensus.ReplicatedState;
 import io.coffer.metaserver.consensus.StateCheck;
 import io.coffer.metaserver.store.GroupFormat;
 import io.coffer.metaserver.store.StoredFormat;
@@ -22,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -49,6 +54,7 @@ public final class LocalImages implements ImageSource, Closeable {
     private final String location;
     private final FileSystem images;
     private final RaftNode raft;
+    private final ReplicatedState.Opener opener;
     private final BooleanSupplier hasRoom;
     private final Ticker ticker;
 
@@ -59,17 +65,23 @@ public final class LocalImages implements ImageSource, Closeable {
     /** How the files of each image are verified, by its name. */
     private final Map<String, StateCheck> checks = new ConcurrentHashMap<>();
 
+    /** Keeps the log after each image that may still be advanced, by its name. */
+    private final Map<String, CommittedLog.Hold> holds = new ConcurrentHashMap<>();
+
     /** When each image was last asked for, by its name. */
     private final Map<String, Long> keptNanos = new ConcurrentHashMap<>();
 
     /**
      * @param metadata the metaserver's directory
+     * @param opener opens a state that nothing serves
      * @param hasRoom whether its disk has space to spare
      */
-    public LocalImages(FileSystem metadata, RaftNode raft, BooleanSupplier hasRoom, Ticker ticker) {
+    public LocalImages(
+            FileSystem metadata, RaftNode raft, ReplicatedState.Opener opener, BooleanSupplier hasRoom, Ticker ticker) {
         this.location = metadata.realPath("").orElse("its directory");
         this.images = metadata.subdirectory(DIRECTORY);
         this.raft = raft;
+        this.opener = opener;
         this.hasRoom = hasRoom;
         this.ticker = ticker;
     }
@@ -81,24 +93,80 @@ public final class LocalImages implements ImageSource, Closeable {
 
     @Override
     public GroupImage take(GroupId group) throws IOException {
-        ConsensusGroup member = raft.group(group)
-                .orElseThrow(() -> new IOException("this server has no member of group " + group.value()));
-        awaitCurrent(member);
+        ConsensusGroup member = currentMember(group);
         String name = group.value() + "-" + UUID.randomUUID();
+        long applied = member.appliedIndex();
         images.createDirectories("");
-        try {
-            GroupImage image = copy(member, name);
+        holds.put(name, member.log().holdAfter(applied));
+        return fill(name, () -> {
+            member.copyState(realPath(name));
             checks.put(name, member.check());
+            return describe(member, name, applied, false);
+        });
+    }
+
+    /** The image keeps its name, so that its user can go on keeping it meanwhile. */
+    @Override
+    public GroupImage advance(String image, long through) throws IOException {
+        keep(image);
+        ConsensusGroup member = currentMember(groupOf(image));
+        String work = image + FileSystem.TEMPORARY_SUFFIX;
+        return fill(image, () -> {
+            images.rename(image, work);
+            try (ReplicatedState state = opener.open(member.id(), realPath(work))) {
+                applyLog(member, state, through);
+                state.checkpoint(realPath(image));
+                return describe(member, image, through, state.forking().isPresent());
+            } finally {
+                endHold(image);
+                images.deleteRecursively(work);
+            }
+        });
+    }
+
+    private static void applyLog(ConsensusGroup member, ReplicatedState state, long through) throws IOException {
+        for (long after = state.applied().index(); after < through; ) {
+            LogRun run = member.log().read(after, through, LogRun.BYTES);
+            if (run.through() == after) {
+                throw new IOException("the log of group " + member.id().value() + " lacks entry " + (after + 1));
+            }
+            for (LogRun.Entry entry : run.entries()) {
+                var _ = state.apply(new LogPosition(entry.term(), entry.index()), entry.batch());
+            }
+            after = run.through();
+        }
+    }
+
+    @FunctionalInterface
+    private interface Filling {
+        GroupImage run() throws IOException;
+    }
+
+    /** Leaves nothing of an image that has failed. */
+    private GroupImage fill(String name, Filling filling) throws IOException {
+        try {
+            GroupImage image = filling.run();
             keptNanos.put(name, ticker.nanos());
             abandoned.within(LOOKS);
             return image;
         } catch (DamagedFileException e) {
-            images.deleteRecursively(name);
+            discard(name);
             throw ofGroup(name, e);
         } catch (IOException | RuntimeException e) {
-            images.deleteRecursively(name);
+            discard(name);
             throw e;
         }
+    }
+
+    private ConsensusGroup currentMember(GroupId group) throws IOException {
+        ConsensusGroup member = raft.group(group)
+                .orElseThrow(() -> new IOException("this server has no member of group " + group.value()));
+        awaitCurrent(member);
+        return member;
+    }
+
+    private static GroupId groupOf(String image) {
+        return new GroupId(Integer.parseInt(image, 0, image.indexOf('-'), 10));
     }
 
     /** Without this a follower that is behind, or cut off, would pass an old state off as a new one. */
@@ -118,10 +186,8 @@ public final class LocalImages implements ImageSource, Closeable {
      * The image is opened once before it counts, which proves that its files belong together. Their contents are verified when they are read, because a
      * backup reads only new files. A member that is known to be damaged verifies them all at once, so that the backup can turn to another member.
      */
-    private GroupImage copy(ConsensusGroup member, String name) throws IOException {
-        long applied = member.appliedIndex();
+    private GroupImage describe(ConsensusGroup member, String name, long applied, boolean isPaused) throws IOException {
         String path = realPath(name);
-        member.copyState(path);
         member.check().verifyStructure(path);
         List<GroupImage.File> files = new ArrayList<>();
         for (String file : images.list(name)) {
@@ -135,7 +201,7 @@ public final class LocalImages implements ImageSource, Closeable {
         GroupFormat format = StoredFormat.read(path)
                 .orElseThrow(() ->
                         new IOException("the image of group " + member.id().value() + " can't be opened"));
-        return new GroupImage(name, applied, format.version(), files);
+        return new GroupImage(name, applied, format.version(), isPaused, files);
     }
 
     private String realPath(String name) throws IOException {
@@ -161,7 +227,7 @@ public final class LocalImages implements ImageSource, Closeable {
 
     /** An image is gone by the time an operator reads the error, and its files are those of the group. */
     private DamagedFileException ofGroup(String image, DamagedFileException damage) throws IOException {
-        String group = "metadata group " + image.substring(0, image.indexOf('-')) + " in " + location;
+        String group = "metadata group " + groupOf(image).value() + " in " + location;
         return damage.renamed(realPath(image) + "/", group + ": ").renamed(realPath(image), group);
     }
 
@@ -178,10 +244,20 @@ public final class LocalImages implements ImageSource, Closeable {
 
     @Override
     public void release(String image) throws IOException {
-        if (keptNanos.remove(image) != null) {
-            checks.remove(image);
-            images.deleteRecursively(image);
+        if (keptNanos.containsKey(image)) {
+            discard(image);
         }
+    }
+
+    private void discard(String image) throws IOException {
+        keptNanos.remove(image);
+        checks.remove(image);
+        endHold(image);
+        images.deleteRecursively(image);
+    }
+
+    private void endHold(String image) {
+        Optional.ofNullable(holds.remove(image)).ifPresent(CommittedLog.Hold::close);
     }
 
     private void releaseAbandoned() {

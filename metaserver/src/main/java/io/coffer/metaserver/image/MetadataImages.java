@@ -1,5 +1,6 @@
 package io.coffer.metaserver.image;
 
+import io.coffer.common.backup.log.LogPositions;
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.id.GroupId;
 import io.coffer.metaserver.consensus.GroupImages;
@@ -67,6 +68,20 @@ public final class MetadataImages implements AutoCloseable {
             taken.close();
             throw e;
         }
+    }
+
+    /**
+     * Brings every image to its position in a cut that was made after them.
+     *
+     * @return false if a group is paused for a split there. A replay could not make its child, which begins at the first entry of the pause
+     */
+    public boolean advance(LogPositions cut, int threads) throws IOException {
+        Parallel.forEach("take-images", threads, List.copyOf(held.keySet()), group -> {
+            Held former = Objects.requireNonNull(held.get(group));
+            held.put(group, new Held(former.source, former.source.advance(former.image.name(), cut.get(group))));
+            keepNowAndThen(() -> {});
+        });
+        return held.values().stream().noneMatch(one -> one.image.isPaused());
     }
 
     private synchronized void keepNowAndThen(Progress progress) throws IOException {

@@ -25,6 +25,7 @@ public final class RestoreProgress {
     public enum Stage {
         DOWNLOAD("reading the backup"),
         CHECKSUMS("verifying its files"),
+        LOG("applying its log"),
         DISKS("listing the disks"),
         MOVES("finding rewritten objects"),
         VOLUMES("locating the volumes"),

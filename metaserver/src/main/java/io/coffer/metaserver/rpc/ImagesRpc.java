@@ -5,6 +5,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.metaserver.image.GroupImage;
 import io.coffer.metaserver.image.ImageSource;
 import io.coffer.proto.rpc.ImagesGrpc;
+import io.coffer.proto.rpc.MetadataMessages.AdvanceImageRequest;
 import io.coffer.proto.rpc.MetadataMessages.Done;
 import io.coffer.proto.rpc.MetadataMessages.Image;
 import io.coffer.proto.rpc.MetadataMessages.ImageBytes;
@@ -26,20 +27,27 @@ public final class ImagesRpc extends ImagesGrpc.ImagesImplBase {
 
     @Override
     public void take(TakeImageRequest message, StreamObserver<Image> out) {
-        serve(out, () -> {
-            GroupImage image = images.take(new GroupId(message.getGroup()));
-            Image.Builder reply = Image.newBuilder()
-                    .setName(image.name())
-                    .setApplied(image.applied())
-                    .setVersion(image.version());
-            for (GroupImage.File file : image.files()) {
-                reply.addFilesBuilder()
-                        .setName(file.name())
-                        .setLength(file.length())
-                        .setMark(file.mark());
-            }
-            return reply.build();
-        });
+        serve(out, () -> messageOf(images.take(new GroupId(message.getGroup()))));
+    }
+
+    @Override
+    public void advance(AdvanceImageRequest message, StreamObserver<Image> out) {
+        serve(out, () -> messageOf(images.advance(message.getImage(), message.getThrough())));
+    }
+
+    private static Image messageOf(GroupImage image) {
+        Image.Builder reply = Image.newBuilder()
+                .setName(image.name())
+                .setApplied(image.applied())
+                .setVersion(image.version())
+                .setPaused(image.isPaused());
+        for (GroupImage.File file : image.files()) {
+            reply.addFilesBuilder()
+                    .setName(file.name())
+                    .setLength(file.length())
+                    .setMark(file.mark());
+        }
+        return reply.build();
     }
 
     @Override
@@ -73,11 +81,11 @@ public final class ImagesRpc extends ImagesGrpc.ImagesImplBase {
     }
 
     @FunctionalInterface
-    private interface Work<A> {
+    interface Work<A> {
         A run() throws IOException;
     }
 
-    private static <A> void serve(StreamObserver<A> out, Work<A> work) {
+    static <A> void serve(StreamObserver<A> out, Work<A> work) {
         try {
             out.onNext(work.run());
             out.onCompleted();

@@ -5,6 +5,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.metaserver.image.GroupImage;
 import io.coffer.metaserver.image.ImageSource;
 import io.coffer.proto.rpc.ImagesGrpc;
+import io.coffer.proto.rpc.MetadataMessages.AdvanceImageRequest;
 import io.coffer.proto.rpc.MetadataMessages.Image;
 import io.coffer.proto.rpc.MetadataMessages.ImageName;
 import io.coffer.proto.rpc.MetadataMessages.ReadImageRequest;
@@ -39,11 +40,24 @@ public final class RemoteImages implements ImageSource {
     public GroupImage take(GroupId group) throws IOException {
         TakeImageRequest request =
                 TakeImageRequest.newBuilder().setGroup(group.value()).build();
-        Image image = call(TAKING, stub -> stub.take(request));
+        return imageOf(call(TAKING, stub -> stub.take(request)));
+    }
+
+    @Override
+    public GroupImage advance(String image, long through) throws IOException {
+        AdvanceImageRequest request = AdvanceImageRequest.newBuilder()
+                .setImage(image)
+                .setThrough(through)
+                .build();
+        return imageOf(call(TAKING, stub -> stub.advance(request)));
+    }
+
+    private static GroupImage imageOf(Image image) {
         return new GroupImage(
                 image.getName(),
                 image.getApplied(),
                 image.getVersion(),
+                image.getPaused(),
                 image.getFilesList().stream()
                         .map(file -> new GroupImage.File(file.getName(), file.getLength(), file.getMark()))
                         .toList());

@@ -84,6 +84,6 @@ class InterruptedRestoreTest extends RestoreFixture {
         now.set(60_000);
         progress.advance(5);
         assertThat(lines)
-                .containsExactly("Stage 3 of 6, listing the disks: 60 %, expected to end at 1970-01-01T00:05:00Z.");
+                .containsExactly("Stage 4 of 7, listing the disks: 60 %, expected to end at 1970-01-01T00:05:00Z.");
     }
 }

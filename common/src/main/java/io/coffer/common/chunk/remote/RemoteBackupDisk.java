@@ -3,6 +3,7 @@ package io.coffer.common.chunk.remote;
 import com.google.protobuf.ByteString;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DamagedException;
+import io.coffer.common.backup.log.LogWriter;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.codec.IdCodec;
@@ -12,13 +13,14 @@ import io.coffer.proto.rpc.ChunkMessages.Backup;
 import io.coffer.proto.rpc.ChunkMessages.BackupAnswer;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Gatherers;
 
 /** The directory of one generation of the metadata backup on a data disk. See docs/internals/formats/disk-backup.md. Thread-safe. */
-public final class RemoteBackupDisk implements BackupTarget {
+public final class RemoteBackupDisk implements BackupTarget, LogWriter.Target {
     /** Keeps a call with the longest names within its frame. */
     private static final int NAMES_PER_CALL = 1000;
 
@@ -67,16 +69,25 @@ public final class RemoteBackupDisk implements BackupTarget {
 
     @Override
     public void put(String name, byte[] content) throws IOException {
+        send(Backup.Action.PUT, name, 0, content, true);
+    }
+
+    @Override
+    public void append(String segment, long offset, byte[] bytes, boolean sync) throws IOException {
+        send(Backup.Action.APPEND, segment, Math.toIntExact(offset), bytes, sync);
+    }
+
+    private void send(Backup.Action action, String name, int start, byte[] content, boolean ends) throws IOException {
         int offset = 0;
         do {
             int length = Math.min(FrameType.MAX_BODY_BYTES, content.length - offset);
             call(
-                    Backup.Action.PUT,
+                    action,
                     Backup.newBuilder()
                             .addNames(name)
-                            .setOffset(offset)
+                            .setOffset(start + offset)
                             .setPart(ByteString.copyFrom(content, offset, length))
-                            .setLast(offset + length == content.length));
+                            .setLast(ends && offset + length == content.length));
             offset += length;
         } while (offset < content.length);
     }
@@ -86,15 +97,57 @@ public final class RemoteBackupDisk implements BackupTarget {
         ByteString content = ByteString.EMPTY;
         BackupAnswer answer;
         do {
-            answer = call(
-                    Backup.Action.GET,
-                    Backup.newBuilder().addNames(name).setOffset(content.size()).setUncached(uncached));
+            answer = part(name, content.size());
             content = content.concat(answer.getPart());
             if (content.size() > MAX_BYTES) {
                 throw new DamagedException(name + " in " + this + " is longer than anything that was written");
             }
         } while (answer.getMore());
         return content.toByteArray();
+    }
+
+    private BackupAnswer part(String name, int offset) throws IOException {
+        return call(
+                Backup.Action.GET,
+                Backup.newBuilder().addNames(name).setOffset(offset).setUncached(uncached));
+    }
+
+    @Override
+    public InputStream open(String name) throws IOException {
+        return new Parts(name, part(name, 0));
+    }
+
+    /** A content that is fetched one part at a time. */
+    private final class Parts extends InputStream {
+        private final String name;
+        private BackupAnswer answer;
+        private InputStream bytes;
+        private int fetched;
+
+        Parts(String name, BackupAnswer first) {
+            this.name = name;
+            this.answer = first;
+            this.bytes = first.getPart().newInput();
+        }
+
+        private InputStream current() throws IOException {
+            if (bytes.available() == 0 && answer.getMore()) {
+                fetched += answer.getPart().size();
+                answer = part(name, fetched);
+                bytes = answer.getPart().newInput();
+            }
+            return bytes;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return current().read();
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            return current().read(into, offset, length);
+        }
     }
 
     @Override

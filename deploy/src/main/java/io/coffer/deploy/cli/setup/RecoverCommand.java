@@ -64,6 +64,13 @@ public final class RecoverCommand extends HostCommand {
             description = "The passphrase of those backups, if they have one.")
     private @Nullable File fromKeyFile;
 
+    @Option(
+            names = "--backup",
+            paramLabel = "ID",
+            description =
+                    "Go back to this one of those backups, and give up every later change. Default: the newest state")
+    private @Nullable String backup;
+
     @Mixin
     private EndpointOptions endpoint = new EndpointOptions();
 
@@ -110,9 +117,12 @@ public final class RecoverCommand extends HostCommand {
 
     private Sources sources(Dialogue dialogue) throws SetupException, IOException {
         var _ = patience();
+        if (backup != null && from == null) {
+            throw new IllegalArgumentException("--backup names an outside backup, so give its location with --from");
+        }
         Sources sources = new Sources(key(), skipsLater, dialogue::say);
         if (from != null) {
-            sources.addOutside(endpoint.at(from, fromKeyFile, machine.environment()));
+            sources.addOutside(endpoint.at(from, fromKeyFile, machine.environment()), Optional.ofNullable(backup));
         }
         return sources;
     }

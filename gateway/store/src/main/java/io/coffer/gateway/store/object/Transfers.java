@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -67,7 +68,9 @@ public final class Transfers {
             RenamedReply reply = repeat(rename.version() == null, () -> receive(rename, seals));
             VersionId moved = reply.source();
             if (moved != null) {
-                new RenameHold<>(metadata).awaitEnd(RenameHold.ABANDONED);
+                if (!metadata.hasReached(KnownVersions.RELEASE_0_6)) {
+                    new RenameHold<>(metadata).awaitEnd(RenameHold.ABANDONED);
+                }
                 finish(rename, moved);
             }
             return reply.put();

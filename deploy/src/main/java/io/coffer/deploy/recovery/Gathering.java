@@ -1,0 +1,153 @@
+package io.coffer.deploy.recovery;
+
+import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.rpc.Invitation;
+import io.coffer.common.rpc.JoinException;
+import io.coffer.common.rpc.JoinLine;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.DataserverProcess;
+import io.coffer.deploy.node.ProcessEnvironment;
+import io.coffer.deploy.node.RemovedNodeExit;
+import io.coffer.deploy.node.SurvivingDataservers;
+import io.coffer.metaserver.join.RecoveryAdmission;
+import io.coffer.metaserver.rpc.JoinService;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/** Stands in for the lost metaservers: admits the hosts, and reaches their disks. It changes no stored object. Used by one thread. */
+final class Gathering implements AutoCloseable {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
+    final Seed seed;
+
+    /** The identity of the new metaserver. */
+    final NodeIdentity self;
+
+    final JoinLine line;
+    final SurvivingDataservers dataservers;
+
+    private final CombinedConfig config;
+    private final ReturningHost host;
+    private final ClusterRecovery.Operator operator;
+    private final RecoveryAdmission admission;
+    private final HostWait wait;
+    private final FutureTask<?> ownDisks = new FutureTask<>(this::serveOwnDisks);
+    private final Thread starter = Thread.ofPlatform().name("start-dataserver").unstarted(ownDisks);
+
+    /** Opens the port of the metaserver. */
+    Gathering(Seed seed, CombinedConfig config, ReturningHost host, ClusterRecovery.Operator operator)
+            throws IOException, StartException {
+        this.seed = seed;
+        this.config = config;
+        this.host = host;
+        this.operator = operator;
+        MetaserverConfig metaserver = config.metaserver();
+        this.self = ServingCheck.identity(seed, metaserver.hosts());
+        this.line = new JoinLine(
+                List.of(metaserver.rpc().reachedAt()),
+                Invitation.make(self.authority(), new SecureRandom()).forRecovery());
+        AtomicReference<HostWait> waiting = new AtomicReference<>();
+        this.admission = new RecoveryAdmission(
+                seed,
+                line,
+                () -> Stream.ofNullable(waiting.get())
+                        .flatMap(begun -> begun.present().keySet().stream())
+                        .toList(),
+                WallClock.SYSTEM);
+        this.dataservers = new SurvivingDataservers(
+                new ClusterIdReply(self.cluster(), seed.clusterVersion(), Map.of()),
+                seed.map(),
+                self,
+                metaserver.rpc().address(),
+                List.of(new JoinService(admission, Ticker.SYSTEM)),
+                operator::tell);
+        this.wait = new HostWait(seed, dataservers, admission, this::runningMetaservers, operator::tell);
+        waiting.set(wait);
+    }
+
+    /** Gives the other roles of this host their certificates, and starts its dataserver. */
+    void admitThisHost() throws IOException, JoinException, InterruptedException {
+        host.admitOthers(
+                line, RecoveryAdmission.back(seed, config.process().node().name(), host.past(), _ -> true));
+        host.remember(line.metaservers());
+        starter.start();
+    }
+
+    /** The start of a dataserver serves its disks, and then waits for a registration until it is interrupted. */
+    private boolean serveOwnDisks() throws StartException, IOException, InterruptedException {
+        if (!host.usableDisks().isEmpty()) {
+            ProcessEnvironment environment =
+                    new ProcessEnvironment(Map.of(), WallClock.SYSTEM, new RemovedNodeExit(() -> {}));
+            DataserverProcess.start(config.dataserver().withDisks(host.usableDisks()), environment)
+                    .close();
+        }
+        return true;
+    }
+
+    /** @param patience see {@link HostWait#await} */
+    void awaitOtherHosts(Optional<Duration> patience) throws IOException, StartException, InterruptedException {
+        operator.invite(line);
+        wait.await(patience, ownDisks, config.dataserver().node().name());
+        admission.endForDisks();
+    }
+
+    void warnOfAbsentHosts() {
+        if (wait.missingDisks() >= seed.copies()) {
+            operator.tell("WARNING: " + wait.missingDisks()
+                    + " disks are missing, and may have a newer backup than those that are here.");
+        }
+        int returned = admission.admitted(Node.Role.METASERVER).size() + 1;
+        if (2 * returned < seed.metaservers().size() && wait.missingDisks() > 0) {
+            operator.tell(
+                    "WARNING: Most former metaservers may be on the absent hosts. Keep clients away from each of those until the line has run there.");
+        }
+    }
+
+    /** The dataservers that have answered, with their disks. */
+    Map<Node, List<DiskStatus>> present() {
+        return wait.present();
+    }
+
+    /** The dataservers that have got a certificate, by their names, also those that have not started. */
+    Map<String, NodeId> admitted() {
+        return admission.admitted(Node.Role.DATASERVER);
+    }
+
+    /** The former metaservers that answer now. */
+    List<Node> runningMetaservers() {
+        return new ServingCheck(self, seed.map())
+                .running(line.metaservers().getFirst().toString());
+    }
+
+    /** Whether a rename may span two groups. */
+    boolean hasSplits() {
+        return seed.map().bucketGroups().stream().anyMatch(GroupId::isForked);
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        try (SurvivingDataservers _ = dataservers) {
+            if (starter.isAlive()) {
+                starter.interrupt();
+                starter.join(STOP_TIMEOUT);
+            }
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.coffer.deploy.recovery;
+
+import io.coffer.common.backup.disk.RecoveryKey;
+import io.coffer.common.backup.disk.RecoveryKeys;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Host;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.rpc.Invitation;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.LiveClusterKey;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.ClusterRestore;
+import io.coffer.metaserver.MetadataRestore;
+import io.coffer.metaserver.consensus.LogPosition;
+import io.coffer.metaserver.join.AuthorityDocument;
+import io.coffer.metaserver.restore.RestoredMetadata;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One source, unpacked and fitted to the gathered hosts. Nothing takes effect before {@link #install}. Used by one thread. */
+final class RecoveredState {
+    /** A host that comes later must not need an approval either. */
+    private static final Duration LINE_LIFE = Duration.ofDays(1);
+
+    private final Source source;
+    private final Sources sources;
+    private final Gathering hosts;
+    private final MetaserverConfig config;
+    private final Consumer<String> out;
+    private final RestoreSource backup;
+    private final ClusterKey clusterKey;
+    private final Node founder;
+    private final SecureRandom random = new SecureRandom();
+    private final List<String> steps = new ArrayList<>();
+    private Optional<RootCredentials> root = Optional.empty();
+    private Map<GroupId, LogPosition> positions = Map.of();
+    private List<String> names = List.of();
+
+    RecoveredState(Source source, Sources sources, Gathering hosts, MetaserverConfig config, Consumer<String> out)
+            throws IOException {
+        this.source = source;
+        this.sources = sources;
+        this.hosts = hosts;
+        this.config = config;
+        this.out = out;
+        this.backup = source.open(out);
+        this.clusterKey = hosts.seed.openClusterKey();
+        this.founder = ClusterRestore.founder(config, hosts.self);
+    }
+
+    /** Compares the source with the disks, and tells what they have lost. */
+    void prepare(MetadataRestore restore) throws IOException, RefusedException {
+        try (RestoredMetadata states = backup.unpack(restore)) {
+            root = ClusterRestore.Secrets.of(backup, states, random).root();
+            ClusterMap before = states.map();
+            ByteBuffer notes = SourceSeed.value(states, ValueNames.BACKUP_NOTES);
+            steps.addAll(RemainingSteps.of(states, backup, clusterKey, sources.hasSkipped()));
+            names = names(before);
+            hosts.dataservers.survey(states.survey(), hosts.present().keySet());
+            positions = backup.renew(states, Optional.of(founder), clusterKey);
+            keepAuthority(states);
+            dismissMissing(states, new MissingHardware(before, hosts.present(), hosts.admitted()));
+            long now = WallClock.SYSTEM.millis();
+            keepLine(states, now);
+            keepKey(states, now);
+            if (!sources.isOutside(source)) {
+                // This state does not count as an outside backup.
+                long last = notes.hasRemaining() ? BackupNotes.decode(notes).lastMillis() : 0;
+                states.replace(ValueNames.BACKUP_NOTES, new BackupNotes(UUID.randomUUID(), last).encode());
+            }
+            requireSoleMember(states.map());
+        }
+    }
+
+    private void dismissMissing(RestoredMetadata states, MissingHardware missing) throws RefusedException {
+        if (!missing.gatewayHosts().isEmpty()) {
+            steps.add(
+                    "These hosts without disks are in no status until the line has run there, with --roles gateway if they are reinstalled: "
+                            + String.join(", ", missing.gatewayHosts()));
+        }
+        int awaited = missing.dismiss(states, backup.lostVersions() == 0);
+        if (awaited > 0) {
+            if (backup.lostVersions() > 0) {
+                out.accept("The lost objects may be on the disks that are missing. If you can bring those, answer no.");
+            }
+            steps.add("Disks that are still missing: " + awaited
+                    + ". Bring them back, or declare each lost with 'coffer admin disk lost'.");
+        }
+    }
+
+    private void keepLine(RestoredMetadata states, long nowMillis) throws RefusedException {
+        Invitation token = hosts.line.token();
+        states.tell(new ClusterCommand.CreateToken(
+                token.id(),
+                Node.Role.METASERVER,
+                ByteBuffer.wrap(token.secretHash()),
+                nowMillis + LINE_LIFE.toMillis(),
+                true));
+    }
+
+    /** The hosts have certificates of the seed's authority, which a state from before a renewal does not know. */
+    private void keepAuthority(RestoredMetadata states) throws IOException, RefusedException {
+        LiveClusterKey key = new LiveClusterKey(clusterKey);
+        try {
+            new AuthorityDocument(states.systemClient(), key, WallClock.SYSTEM, random)
+                    .replace(hosts.seed.openAuthority(), key.sealer(random).newestOnly());
+        } catch (MetadataUnavailableException e) {
+            throw new IOException("the certificate authority cannot be stored: " + e.getMessage(), e);
+        }
+    }
+
+    /** The key that the operator has just used opens the next backups too, whichever one the restored state had. */
+    private void keepKey(RestoredMetadata states, long nowMillis) throws RefusedException {
+        Optional<RecoveryKey> key = sources.provenKey(clusterKey);
+        if (key.isPresent()) {
+            states.replace(
+                    ValueNames.RECOVERY_KEYS,
+                    RecoveryKeys.recovered(key.get(), sources.highestGeneration(), nowMillis)
+                            .seal(clusterKey.sealer(random).newestOnly()));
+        }
+    }
+
+    /** This host, and those whose disks are here. */
+    private List<String> names(ClusterMap before) {
+        Set<String> here = Stream.concat(hosts.present().keySet().stream(), Stream.of(founder))
+                .map(Host::locationOf)
+                .collect(Collectors.toSet());
+        Map<String, String> known = Host.names(
+                Stream.concat(here.stream(), before.nodes().values().stream().map(Host::locationOf))
+                        .collect(Collectors.toSet()));
+        return here.stream()
+                .map(location -> known.getOrDefault(location, location))
+                .sorted()
+                .toList();
+    }
+
+    /** Checks that no former metaserver can compete: it is no member of any group, and its log is behind. */
+    private void requireSoleMember(ClusterMap map) {
+        map.groups().forEach((id, group) -> {
+            LogPosition position = positions.get(id);
+            if (!group.members().equals(List.of(founder.id()))
+                    || position == null
+                    || position.index() <= source.log().end().positions().get(id)) {
+                throw new IllegalStateException("the recovery has not taken over metadata group " + id.value());
+            }
+        });
+    }
+
+    /** Tells the losses that a comparison with the disks cannot list. */
+    void tellLosses() {
+        out.accept("Every change after " + source.time() + " will be lost.");
+        if (source.isSurvivor() && hosts.hasSplits()) {
+            out.accept(
+                    "WARNING: An object that was being renamed in a split bucket at that moment may be lost without being listed.");
+        }
+        if (backup.migration().isDue()) {
+            backup.migration().lines().forEach(out);
+        }
+    }
+
+    /** Makes the prepared state that of this host's metaserver. */
+    ClusterRecovery.Recovered install(MetadataRestore restore) throws IOException, StartException {
+        ClusterRestore.install(config, restore, hosts.self, clusterKey, root, positions);
+        return new ClusterRecovery.Recovered(source.label(), backup.result(), steps, names);
+    }
+}
