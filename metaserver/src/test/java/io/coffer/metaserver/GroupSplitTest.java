@@ -3,12 +3,12 @@ package io.coffer.metaserver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.backup.log.LogPositions;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.TestValues;
-import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
@@ -17,8 +17,6 @@ import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
-import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ByteSelection;
 import io.coffer.common.metadata.object.ObjectQuery;
@@ -35,17 +33,26 @@ import io.coffer.common.suite.Suite;
 import io.coffer.common.unit.DataSize;
 import io.coffer.metaserver.background.group.SplitLimits;
 import io.coffer.metaserver.consensus.ScrubPace;
+import io.coffer.metaserver.cut.LogCuts;
+import io.coffer.metaserver.cut.LogSource;
 import io.coffer.metaserver.image.MetadataImages;
 import io.coffer.metaserver.machine.TestGroup;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -120,12 +127,63 @@ final class GroupSplitTest {
         try (MetadataImages images = cluster.server(1).takeImages()) {
             assertThat(images.applied()).hasSizeGreaterThan(2);
         }
-        DocumentReply hold =
-                MetaCluster.ask(client, GroupId.SYSTEM, new ClusterQuery.GetDocument(ValueNames.RENAME_HOLD));
-        assertThat(hold.revision())
-                .as("the hold on renames has begun and ended")
-                .isGreaterThan(1);
-        assertThat(hold.value().remaining()).isZero();
+    }
+
+    @Test
+    void imagesUnderWritesShowOneMomentAndTheLogsContinueThem() throws Exception {
+        writeUntil(2);
+        AtomicBoolean writes = new AtomicBoolean(true);
+        try (ExecutorService writer = Executors.newSingleThreadExecutor()) {
+            Future<?> written = writer.submit(() -> {
+                while (writes.get() && keys.size() < 480) {
+                    write();
+                }
+                return null;
+            });
+            LogPositions from;
+            try (MetadataImages images = cluster.server(1).takeImages()) {
+                from = new LogPositions(images.applied());
+                for (GroupId group : from.groups()) {
+                    assertThat(positionIn(images, group)).isLessThanOrEqualTo(from.get(group));
+                }
+            } finally {
+                writes.set(false);
+            }
+            written.get();
+            write();
+
+            LogCuts cuts = cluster.server(2).cuts();
+            LogPositions to = cuts.take(LogSource.Progress.UNKNOWN).positions();
+            Map<GroupId, Long> reached = new HashMap<>(from.indexes());
+            cuts.read(from, to, run -> {
+                assertThat(run.after()).isEqualTo(reached.getOrDefault(run.group(), LogPositions.start(run.group())));
+                reached.put(run.group(), run.through());
+            });
+            assertThat(from.isBehind(to)).isTrue();
+            assertThat(reached).isEqualTo(to.indexes());
+        }
+    }
+
+    /** The last entry with a command in the image of a group, after which its log has only Raft's own entries up to the image's position. */
+    private long positionIn(MetadataImages images, GroupId group) throws IOException {
+        Path copy = Files.createTempDirectory(directory, "image");
+        for (MetadataImages.Entry entry : images.entries()) {
+            if (entry.group().equals(group)) {
+                ByteBuffer bytes = ByteBuffer.allocate((int) entry.file().length());
+                images.read(entry, 0, bytes);
+                Files.write(copy.resolve(entry.file().name()), bytes.array());
+            }
+        }
+        try (TestGroup state = TestGroup.existing(copy, group)) {
+            long last = state.machine().applied().index();
+            cluster.server(1)
+                    .cuts()
+                    .read(
+                            LogPositions.of(Map.of(group, last)),
+                            LogPositions.of(Map.of(group, images.applied().get(group))),
+                            run -> assertThat(run.entries()).isEmpty());
+            return last;
+        }
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.dataserver.disk.BackupFiles;
 import io.coffer.dataserver.disk.DiskOptions;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,6 +54,25 @@ final class BackupRoomTest {
             write(backups, 1, "new");
 
             assertThat(backups.list(1, "pieces")).hasSize(2 * PIECES);
+        }
+    }
+
+    @Test
+    void aSyncedPartOfTheLogOutlastsAPowerCutAndNoPartLeavesAHole() throws Exception {
+        try (OpenStore store = OpenStore.on(files, SHORT_SEGMENTS)) {
+            BackupFiles backups = store.disk.backups();
+            backups.append(1, "log/a", 0, ByteBuffer.wrap(new byte[] {1, 2}), false);
+            backups.append(1, "log/a", 2, ByteBuffer.wrap(new byte[] {3}), true);
+            backups.append(1, "log/a", 3, ByteBuffer.wrap(new byte[] {4}), true);
+            assertThatThrownBy(() -> backups.append(1, "log/b", 4, ByteBuffer.allocate(1), true))
+                    .isInstanceOf(FileNotFoundException.class);
+        }
+        files.crashLosingAllUnsynced();
+        try (OpenStore store = OpenStore.on(files, SHORT_SEGMENTS)) {
+            BackupFiles backups = store.disk.backups();
+            assertThat(backups.read(1, "log/a", 0, 5, true).bytes().array()).containsExactly(1, 2, 3, 4, 0);
+            assertThat(backups.drop(2, 1)).isFalse();
+            assertThat(backups.generations()).isEmpty();
         }
     }
 

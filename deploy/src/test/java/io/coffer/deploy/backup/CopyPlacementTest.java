@@ -64,6 +64,30 @@ final class CopyPlacementTest {
     }
 
     @Test
+    void hostsWithMetaserversArePreferredUnlessThatNarrowsTheSpread() {
+        host("a/1/big", 900);
+        host("a/1/first", 100);
+        host("a/1/second", 50);
+        host("a/2/other", 10);
+        for (String location : List.of("a/1/first", "a/1/second")) {
+            nodes.add(new Node(
+                    new NodeId(new UUID(3, nodes.size())),
+                    Node.Role.METASERVER,
+                    "",
+                    location,
+                    "h:2",
+                    "h:3",
+                    Node.State.UP,
+                    false));
+        }
+
+        ClusterMap map = map("ec-2+1");
+        assertThat(locations(
+                        map, CopyPlacement.choose(map, List.of(disks.getFirst().id()), Set.of())))
+                .containsExactly("a/1/first", "a/2/other");
+    }
+
+    @Test
     void drainsMoveCopiesButLeaveThemAsManyAndAsWidelySpreadAsTheObjects() {
         host("a/1/one", 100);
         host("a/1/two", 100);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.disk.DiskBackupState;
@@ -11,6 +12,8 @@ import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.backup.log.BackupLog;
+import io.coffer.common.backup.log.LogChain;
 import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
@@ -37,9 +40,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -103,14 +108,72 @@ final class DiskBackupTest {
                     .doesNotContain("a-telling-name", "PRIVATE KEY", SmallCluster.ACCESS_KEY);
         }
         // The changes of the founding die down. Two intervals without a backup then show that none causes another.
-        AtomicReference<List<Path>> last = new AtomicReference<>(List.of());
-        SOON.during(Duration.ofSeconds(60)).until(() -> last.getAndSet(files()).equals(last.get()));
+        AtomicReference<Map<Path, FileTime>> last = new AtomicReference<>(Map.of());
+        SOON.during(Duration.ofSeconds(60)).until(() -> last.getAndSet(times()).equals(last.get()));
         assertThat(backups.state().behindSinceMillis()).isZero();
 
         put("second");
         awaitCurrentAndVerified();
-        assertThat(files()).isNotEqualTo(last.get());
+        assertThat(files())
+                .as("a change adds no file")
+                .containsExactlyInAnyOrderElementsOf(last.get().keySet());
+        assertThat(times()).isNotEqualTo(last.get());
+    }
+
+    @Test
+    void restartsContinueTheLogUntilItHasTooManySegments() throws Exception {
+        awaitCurrentAndVerified();
+        String first = newestImages().id();
+        for (int restarts = 1; newestImages().id().equals(first); restarts++) {
+            assertThat(restarts).isLessThan(10);
+            cluster.stop();
+            restart(Duration.ZERO);
+            long before = System.currentTimeMillis();
+            SOON.until(() ->
+                    cluster.request("PUT", "/a-telling-name/small", new byte[1]).statusCode() == 200);
+            SOON.until(() -> chain().end().millis() >= before);
+            awaitCurrentAndVerified();
+            assertThat(newestImages().id().equals(first) || restarts > 3)
+                    .as("the first restarts need no images")
+                    .isTrue();
+        }
+
+        SOON.until(() -> BackupLog.of(repository(key)).segments(BackupLog.LOG).size() <= 2);
         assertThat(repository(key).list().backups()).hasSize(1);
+    }
+
+    @Test
+    void aLogThatCannotBeWrittenRaisesTheAlarmAndCatchesUp() throws Exception {
+        Path log = disk().resolve("backup/" + awaitCurrentAndVerified().generation() + "/" + BackupLog.LOG);
+        Path aside = Files.move(Files.createDirectories(log), temp.resolve("aside"));
+        Files.createFile(log);
+
+        long before = System.currentTimeMillis();
+        put("meanwhile");
+        SOON.until(() -> backups.state().behindSinceMillis() != 0
+                && !backups.state().problem().isEmpty());
+
+        Files.delete(log);
+        Files.move(aside, log);
+        SOON.until(() -> backups.state().behindSinceMillis() == 0);
+        assertThat(backups.state().problem()).isEmpty();
+        assertThat(chain().end().millis()).isGreaterThanOrEqualTo(before);
+    }
+
+    private BackupSummary newestImages() throws IOException {
+        return repository(key).list().backups().getFirst();
+    }
+
+    private LogChain chain() throws IOException {
+        return LogChain.find(newestImages(), BackupLog.of(repository(key)), List.of());
+    }
+
+    private Map<Path, FileTime> times() throws IOException {
+        Map<Path, FileTime> times = new HashMap<>();
+        for (Path file : files()) {
+            times.put(file, Files.getLastModifiedTime(file));
+        }
+        return times;
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -118,13 +119,22 @@ final class Host implements AutoCloseable {
     }
 
     void kill() {
+        end(ProcessHandle::destroyForcibly);
+    }
+
+    /** Stops it in order, as a shutdown of its system does. */
+    void stop() {
+        end(ProcessHandle::destroy);
+    }
+
+    private void end(Consumer<ProcessHandle> signal) {
         if (isReady && !isRunning()) {
             hasEndedItself = true;
         }
         isReady = false;
         ProcessHandle running = process;
         if (running != null) {
-            running.destroyForcibly();
+            signal.accept(running);
             Waits.until(name + " has ended", () -> !isRunning());
         }
     }

@@ -2,6 +2,7 @@ package io.coffer.it.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.it.CofferCommand;
 import java.io.IOException;
@@ -46,16 +47,26 @@ final class Recoveries {
         Files.writeString(keyFile, key);
     }
 
-    /** One metaserver survives, on any host. */
+    /** The hosts are stopped in order, at once or one by one. One metaserver may survive, on any host. */
     void loseMostSystemDisks(Random random) throws Exception {
-        Host survivor = anyWithMetaserver(random);
-        failAtRest(store.hosts.stream().filter(host -> host != survivor).toList());
-        recover(random);
+        LastWrites writes = beginLastWrites(random);
+        if (random.nextBoolean()) {
+            store.hosts.forEach(Host::stop);
+        } else {
+            Parallel.forEach("stop", store.hosts.size(), store.hosts, Host::stop);
+        }
+        writes.end();
+        Host survivor = random.nextBoolean() ? anyWithMetaserver(random) : null;
+        emptySystemDisks(store.hosts.stream().filter(host -> host != survivor).toList());
+        recover(random, () -> writes.check(true));
     }
 
-    /** Every policy of the test can lose one disk. The others move to the next host. */
+    /** The hosts are killed. Every policy of the test can lose one data disk. The others move to the next host. */
     void loseAllSystemDisks(Random random) throws Exception {
-        failAtRest(store.hosts);
+        LastWrites writes = beginLastWrites(random);
+        Parallel.forEach("kill", store.hosts.size(), store.hosts, Host::kill);
+        writes.end();
+        emptySystemDisks(store.hosts);
         String lostName = Choice.any(random, DISKS);
         Host loser = Choice.any(random, store.hosts);
         scene.journal.note(lostName + " of " + loser.name + " is lost too");
@@ -69,27 +80,31 @@ final class Recoveries {
             }
             move(aside, free);
         }
-        recover(random);
+        recover(random, () -> writes.check(false));
     }
 
-    /** The clients rest until the backup has their writes. The background work goes on. */
-    private void failAtRest(List<Host> losers) throws IOException {
+    /** Returns at a random moment after the backup has the writes of the model's clients, which rest. The background work goes on. */
+    private LastWrites beginLastWrites(Random random) throws InterruptedException {
+        LastWrites writes = new LastWrites(scene);
+        writes.begin();
         Instant rest = scene.clock.now();
-        // An idle cluster takes no further backup.
-        store.admin("POST", "kms/keys", Map.of("alias", "before-" + rest.toEpochMilli()));
         Waits.untilNone(Promise.DISKS.words, () -> {
             JsonNode backup = store.get("health").path("diskBackup");
             String until = backup.path("completeUntil").asString();
             return !until.isEmpty() && Instant.parse(until).isAfter(rest) ? "" : backup.toString();
         });
-        store.hosts.forEach(Host::kill);
+        Thread.sleep(random.nextInt(1500));
+        return writes;
+    }
+
+    private void emptySystemDisks(List<Host> losers) throws IOException {
         for (Host host : losers) {
             scene.journal.note(host.name + " loses its system disk");
             empty(host.disks.getFirst().root().resolve("data"));
         }
     }
 
-    private void recover(Random random) throws Exception {
+    private void recover(Random random, Runnable checkLastWrites) throws Exception {
         store.hosts.forEach(host -> host.environment.remove(Deployment.ROLES));
         Host first = anyWithMetaserver(random);
         Path line = Files.createTempDirectory(scene.directory, "recovery").resolve("line");
@@ -109,6 +124,7 @@ final class Recoveries {
         scene.journal.count("recover", true);
         scene.isRecovered = true;
         Disaster.takeOverTiers(store);
+        checkLastWrites.run();
         checks.afterRound();
         Waits.untilNone(Promise.DISKS.words, () -> {
             List<JsonNode> nodes = store.list("nodes");

@@ -9,7 +9,6 @@ import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,8 +46,8 @@ public final class LogCuts {
     /** The last attempt accepts a system group that has moved on, and a clock whose offset has only just been learned. */
     private static final int ATTEMPTS = 4;
 
-    /** An answer that corrects an offset by more than this shows that the question had named too late a moment. */
-    private static final Duration TOLERANCE = Duration.ofNanos(200_000);
+    /** The most calls that only measure a server's clock before a question. */
+    private static final int PROBES = 24;
 
     private final Supplier<SequencedMap<NodeId, LogSource>> servers;
     private final Executor threads;
@@ -145,19 +144,26 @@ public final class LogCuts {
 
     private Answer ask(NodeId server, LogSource source, long moment, LogSource.Progress progress) {
         ClockOffset offset = offsets.computeIfAbsent(server, _ -> new ClockOffset());
-        OptionalLong until = offset.latestAt(moment);
         try {
-            long sent = ticker.nanos();
-            LogSource.Ends ends = source.ends(until, progress);
-            offset.note(sent, ends.nowNanos(), ticker.nanos());
-            long excess =
-                    until.orElse(ends.nowNanos()) - offset.latestAt(moment).orElseThrow();
+            for (int probe = 0; probe < PROBES && !offset.isSharpAt(ticker.nanos()); probe++) {
+                var _ = askAndTime(source, offset, OptionalLong.empty(), LogSource.Progress.UNKNOWN);
+            }
+            long until = offset.latestAt(moment);
+            LogSource.Ends ends = askAndTime(source, offset, OptionalLong.of(until), progress);
             // A question about too early a moment would miss acknowledged commands.
-            boolean isEarly = until.isPresent() && excess < -TOLERANCE.toNanos();
-            return new Answer(server, isEarly ? null : ends, until.isPresent() && excess <= TOLERANCE.toNanos());
+            boolean wasEarly = offset.latestAt(moment) - until > ClockOffset.TOLERANCE.toNanos();
+            return new Answer(server, wasEarly ? null : ends, offset.isSharpAt(ticker.nanos()));
         } catch (IOException | RuntimeException e) {
             return new Answer(server, null, false);
         }
+    }
+
+    private LogSource.Ends askAndTime(
+            LogSource source, ClockOffset offset, OptionalLong until, LogSource.Progress progress) throws IOException {
+        long sent = ticker.nanos();
+        LogSource.Ends ends = source.ends(until, progress);
+        offset.note(sent, ends.nowNanos(), ticker.nanos());
+        return ends;
     }
 
     /**

@@ -110,7 +110,7 @@ public final class LocalImages implements ImageSource, Closeable {
     public GroupImage advance(String image, long through) throws IOException {
         keep(image);
         ConsensusGroup member = currentMember(groupOf(image));
-        String work = image + FileSystem.TEMPORARY_SUFFIX;
+        String work = image + "-advancing";
         return fill(image, () -> {
             images.rename(image, work);
             try (ReplicatedState state = opener.open(member.id(), realPath(work))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.backup.log.BackupLog;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.Reachability;
 import io.coffer.common.suite.Suite;
@@ -12,8 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +29,9 @@ final class RecoverCommandTest extends RecoveryHosts {
         found();
         assertThat(hosts.get(1).recover("--yes", "--key-file", keyFile).err()).contains("needs no recovery");
         awaitBackup();
+
         List<FakeHost> former = List.copyOf(hosts);
-        former.forEach(FakeHost::close);
+        stopHostByHostUnderWrites();
         hosts.set(0, reinstalled(former.get(0), disk(former.get(2), 2), disk(former.get(1), 1)));
         hosts.set(1, reinstalled(former.get(1), disk(former.get(0), 1), disk(former.get(2), 1)));
         hosts.set(2, reinstalled(former.get(2), disk(former.get(1), 2)));
@@ -52,6 +56,61 @@ final class RecoverCommandTest extends RecoveryHosts {
         assertThat(ask("recovery-key", "confirm", "--key-file", keyFile)).isNotNull();
     }
 
+    /** The last host goes on acknowledging until the second one's metaserver has closed, after which no cut can be made. */
+    private void stopHostByHostUnderWrites() throws Exception {
+        AtomicInteger acknowledged = new AtomicInteger();
+        Future<?> writes = writeUntilStopped(hosts.getLast(), acknowledged);
+        for (FakeHost host : hosts.subList(0, 2)) {
+            int before = acknowledged.get();
+            eventually(() -> assertThat(acknowledged.get()).isGreaterThan(before + 10));
+            host.close();
+        }
+        hosts.getLast().close();
+        writes.get();
+    }
+
+    @Test
+    void hostsThatStopAtOnceUnderWritesLoseNone() throws Exception {
+        found();
+        awaitBackup();
+        AtomicInteger acknowledged = new AtomicInteger();
+        List<Future<?>> work = new ArrayList<>();
+        hosts.forEach(host -> work.add(writeUntilStopped(host, acknowledged)));
+        eventually(() -> assertThat(acknowledged.get()).isGreaterThan(100));
+        hosts.forEach(host -> work.add(background.submit(host::close)));
+        for (Future<?> one : work) {
+            one.get();
+        }
+        reinstallAll();
+
+        assertThat(recover(hosts.get(1), List.of(hosts.get(0), hosts.get(2)))).contains("Taking the backup on store-");
+        awaitWhole(6);
+    }
+
+    @Test
+    void aNamedBackupSetsTheClusterBackDespiteItsMetaserversAndDisks() throws Exception {
+        found();
+        String outside = directory.resolve("outside").toString();
+        String id = ask("backup", "create", outside, "--unencrypted")
+                .findValuesAsString("id")
+                .getFirst();
+        store("later");
+        succeed(hosts.getFirst().admin("backup", "create", outside, "--unencrypted"));
+        FakeHost first = hosts.getFirst();
+        assertThat(first.recover("--yes", "--backup", id).err()).contains("--from");
+        assertThat(first.recover("--yes", "--from", outside, "--backup", "20200101t000000-00000000")
+                        .err())
+                .contains("there is no readable backup");
+        assertThat(first.recover("--yes", "--from", outside, "--backup", id).err())
+                .contains("stop every host first");
+        hosts.forEach(FakeHost::close);
+
+        assertThat(recover(first, hosts.subList(1, 3), "--yes", "--from", outside, "--backup", id))
+                .contains("Reading backup " + id);
+        requireGone("later");
+        awaitWhole(6);
+    }
+
     @Test
     void aSurvivingMetaserverOnAnotherHostGivesTheLastWritesAndAnInterruptionCostsNothing() throws Exception {
         found();
@@ -62,6 +121,8 @@ final class RecoverCommandTest extends RecoveryHosts {
         for (int i = 1; i <= 2; i++) {
             hosts.set(i, reinstalled(hosts.get(i), disk(hosts.get(i), 1), disk(hosts.get(i), 2)));
         }
+        erase(BackupLog.LOG);
+
         Path lineFile = directory.resolve("first.line");
         FakeHost declining = hosts.get(1);
         declining.replies.addAll(List.of("y", "n"));
@@ -103,7 +164,7 @@ final class RecoverCommandTest extends RecoveryHosts {
                 .recover("--yes", "--key-file", keyFile, "--wait", "20s", "--line-file", lineFile.toString()));
         eventually(() -> assertThat(Files.exists(lineFile) || recovery.isDone()).isTrue());
         succeed(hosts.get(1).join("--yes", "--line-file", lineFile.toString()));
-        assertThat(succeed(recovery.get()).out()).contains("2 of 3 hosts", "Taking the metaserver");
+        assertThat(succeed(recovery.get()).out()).contains("2 of 3 hosts");
         assertThat(succeed(hosts.get(2).join("--yes", "--line-file", lineFile.toString()))
                         .out())
                 .contains("lost track");
@@ -234,9 +295,7 @@ final class RecoverCommandTest extends RecoveryHosts {
         found();
         awaitBackup();
         hosts.forEach(FakeHost::close);
-        for (int i = 0; i <= 2; i++) {
-            hosts.set(i, reinstalled(hosts.get(i), disk(hosts.get(i), 1), disk(hosts.get(i), 2)));
-        }
+        reinstallAll();
         Path later = Files.createDirectory(disk(hosts.get(2), 1).resolve("backup/" + System.currentTimeMillis()));
         Files.writeString(later.resolve(Seed.NAME), "sealed under another key");
 

@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.Seed;
+import io.coffer.common.backup.log.BackupLog;
+import io.coffer.common.backup.log.LogChain;
+import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.dataserver.disk.BackupFiles;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.recovery.DiskSeeds;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,11 +32,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
@@ -50,7 +58,7 @@ abstract class RecoveryHosts {
 
     private final List<FakeHost> all = new ArrayList<>();
     final List<FakeHost> hosts = new ArrayList<>();
-    private final Map<String, byte[]> objects = new TreeMap<>();
+    private final Map<String, byte[]> objects = new ConcurrentSkipListMap<>();
     final ExecutorService background = Executors.newCachedThreadPool();
     String accessKey = "RECOVERCOMMAND";
     String secretKey = "the-secret-of-the-recovery-test";
@@ -159,6 +167,12 @@ abstract class RecoveryHosts {
     void awaitBackup() throws Exception {
         store("before " + all.size());
         Instant stored = Instant.now();
+        // Only a cut with new entries is written.
+        try (StoreClient s3 = s3(hosts.getFirst())) {
+            assertThat(s3.createBucket("after-" + stored.toEpochMilli(), Map.of())
+                            .isOk())
+                    .isTrue();
+        }
         RecoveryKey key = RecoveryKey.parse(Files.readString(Path.of(keyFile)));
         eventually(() -> {
             int copies = 0;
@@ -170,18 +184,83 @@ abstract class RecoveryHosts {
                             .hasSize(3)
                             .allMatch(settings -> settings.containsKey("locks.longest-retention"));
                     Path files = disk(host, number).resolve("backup/" + seeds.lastKey());
-                    if (Files.exists(files.resolve("repository"))
-                            && BackupRepository.openToRead(
-                                            new DirectoryTarget(RealFileSystem.at(files)), key.backupKey())
-                                    .list()
-                                    .backups()
-                                    .stream()
-                                    .anyMatch(backup -> backup.time().isAfter(stored))) {
+                    if (Files.exists(files.resolve("repository")) && reaches(files, key, stored)) {
                         copies++;
                     }
                 }
             }
             assertThat(copies).isEqualTo(COPIES);
+        });
+    }
+
+    private static boolean reaches(Path copy, RecoveryKey key, Instant time) throws IOException {
+        BackupRepository repository =
+                BackupRepository.openToRead(new DirectoryTarget(RealFileSystem.at(copy)), key.backupKey());
+        for (BackupSummary images : repository.list().backups()) {
+            if (LogChain.find(images, BackupLog.of(repository), List.of())
+                    .summary()
+                    .time()
+                    .isAfter(time)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Deletes a directory of the backup from the disks of all hosts. */
+    void erase(String name) throws IOException {
+        for (FakeHost host : hosts) {
+            for (int number = 1; number <= 2; number++) {
+                FileSystem backups = RealFileSystem.at(disk(host, number)).subdirectory(BackupFiles.DIRECTORY);
+                for (long generation : BackupFiles.generations(backups)) {
+                    backups.deleteRecursively(generation + "/" + name);
+                }
+            }
+        }
+    }
+
+    /** Gives every host a fresh system with its own data disks. */
+    void reinstallAll() throws IOException {
+        for (int i = 0; i < hosts.size(); i++) {
+            hosts.set(i, reinstalled(hosts.get(i), disk(hosts.get(i), 1), disk(hosts.get(i), 2)));
+        }
+    }
+
+    /** Writes small objects through a host until it ends, and notes those that were acknowledged. */
+    Future<?> writeUntilStopped(FakeHost host, AtomicInteger acknowledged) {
+        return background.submit(() -> {
+            try (StoreClient s3 = s3(host)) {
+                for (int failures = 0; failures < 3; ) {
+                    String key = "data/" + UUID.randomUUID();
+                    byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+                    if (s3.bucket("PUT", key, "", bytes).isOk()) {
+                        objects.put(key, bytes);
+                        acknowledged.incrementAndGet();
+                        Thread.sleep(20);
+                    } else {
+                        failures++;
+                    }
+                }
+            } catch (IOException e) {
+                // The host has closed its port.
+            }
+            return null;
+        });
+    }
+
+    /** The cluster no longer has the objects whose keys begin like this. */
+    void requireGone(String prefix) throws Exception {
+        List<String> keys = objects.keySet().stream()
+                .filter(key -> key.startsWith("data/" + prefix))
+                .toList();
+        assertThat(keys).isNotEmpty();
+        keys.forEach(objects::remove);
+        eventually(() -> {
+            try (StoreClient s3 = s3(hosts.getFirst())) {
+                for (String key : keys) {
+                    assertThat(s3.bucket("GET", key, "", new byte[0]).status()).isEqualTo(404);
+                }
+            }
         });
     }
 

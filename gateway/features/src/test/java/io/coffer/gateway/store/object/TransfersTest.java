@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -23,7 +24,6 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.TransferCommand;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.quota.Quantity;
-import io.coffer.common.metadata.split.RenameHold;
 import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.suite.Suite;
@@ -39,9 +39,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -318,38 +315,15 @@ final class TransfersTest extends SplitFixture {
     }
 
     @Test
-    void theSourceStaysWhileABackupTakesItsImages() throws Exception {
-        write(bucket, "a", 5000, plain);
-        RenameHold<RequestException> hold = new RenameHold<>(metadata);
-        hold.begin();
+    void aRenameWaitsForNoBackup() throws Exception {
+        write(bucket, "a", 1, plain);
         group.forgetCalls();
 
-        try (ExecutorService client = Executors.newSingleThreadExecutor()) {
-            Future<?> renamed = client.submit(() -> rename(renaming(bucket, "a", "z")));
-            await().until(() -> renamed.isDone()
-                    || group.calls(ClusterQuery.GetDocument.class).size() > 2);
-            hold.renew();
-            List<String> meanwhile = listed();
-
-            assertThat(hold.end()).isTrue();
-            renamed.get();
-            assertThat(meanwhile).containsExactly("a", "z");
-        }
-        assertThat(listed()).containsExactly("z");
-    }
-
-    @Test
-    void theHoldOfASilentBackupIsBrokenAndTheBackupNotices() throws Exception {
-        RenameHold<RequestException> hold = new RenameHold<>(metadata);
-        hold.begin();
-
-        new RenameHold<>(metadata).awaitEnd(Duration.ofMillis(1));
-        hold.renew();
-
-        assertThat(hold.end()).isFalse();
-        write(bucket, "a", 1, plain);
         rename(renaming(bucket, "a", "z"));
-        assertThat(listed()).containsExactly("z");
+
+        assertThat(group.calls(ClusterQuery.GetDocument.class))
+                .extracting(ClusterQuery.GetDocument::name)
+                .doesNotContain(ValueNames.RENAME_HOLD);
     }
 
     @Test
