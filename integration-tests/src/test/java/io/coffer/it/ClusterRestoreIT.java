@@ -36,7 +36,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** A cluster of processes loses all its metaservers while clients write, and is restored by the commands of docs/operate/restore.md. */
+/** A cluster of processes loses all its metaservers while clients write, and is restored by the commands of the manual. */
 @OwnCluster
 @Tag(Suite.UPGRADE)
 class ClusterRestoreIT {
@@ -63,7 +63,7 @@ class ClusterRestoreIT {
             awaitMore(100);
             Set<String> before = Set.copyOf(acknowledged);
             String id = cluster.adminStatus(0).path("clusterId").asString();
-            run(cluster, "backup.md", " create ");
+            run(cluster, "operate/backup.md", " create ");
             awaitMore(100);
             ListObjectsV2Response firstPage =
                     s3.listObjectsV2(request -> request.bucket(BUCKET).maxKeys(3));
@@ -76,7 +76,7 @@ class ClusterRestoreIT {
             assertThat(CofferCommand.end(Map.of(), "cluster", "start", "--dir", directory)
                             .complaints())
                     .contains("cluster restore");
-            String report = run(cluster, "restore.md", " --config ");
+            String report = run(cluster, "reference/metadata-operations.md", " --config ");
             for (Thread client : clients) {
                 client.join();
             }
@@ -113,10 +113,10 @@ class ClusterRestoreIT {
             assertThat(cluster.adminStatus(0).path("nodes").asInt()).isEqualTo(3 + COPIES + 1);
 
             // Once more, with everything stopped.
-            run(cluster, "restore.md", " backup create ");
+            run(cluster, "operate/recover-cluster.md", " backup create ");
             cluster.stop();
             loseMetaservers(cluster);
-            assertThat(run(cluster, "restore.md", " cluster restore ")).contains("Nothing of the backup is lost");
+            assertThat(run(cluster, "reference/metadata-operations.md", " cluster restore ")).contains("Nothing of the backup is lost");
             assertThat(readAll(s3)).containsAll(restored).contains("after/0");
         }
     }
@@ -130,7 +130,7 @@ class ClusterRestoreIT {
                 S3Client s3 = client(cluster.gateways().getFirst())) {
             s3.createBucket(request -> request.bucket(BUCKET));
             IntStream.range(0, 60).forEach(i -> put(s3, "object-" + i));
-            run(cluster, "backup.md", " create ");
+            run(cluster, "operate/backup.md", " create ");
             cluster.admin(0, "protection", "convert", BUCKET, "ec-2+1");
             Awaitility.await()
                     .atMost(PATIENCE)
@@ -154,7 +154,7 @@ class ClusterRestoreIT {
             cluster.stop();
             loseMetaservers(cluster);
 
-            assertThat(run(cluster, "restore.md", " cluster restore ")).contains("Nothing of the backup is lost");
+            assertThat(run(cluster, "reference/metadata-operations.md", " cluster restore ")).contains("Nothing of the backup is lost");
             assertThat(readAll(s3)).containsExactlyInAnyOrderElementsOf(acknowledged);
         }
     }
@@ -166,16 +166,16 @@ class ClusterRestoreIT {
         try (ClusterProcesses cluster =
                 ClusterProcesses.start(temp.resolve("cluster"), Map.of("COFFER_CODE", "123456"), 3, 1, 2)) {
             cluster.admin(0, "safeguards", "set", "--approvals=on", "--waiting-time=1s");
-            assertThatThrownBy(() -> run(cluster, "backup.md", " --every ")).hasMessageContaining("Approval is needed");
+            assertThatThrownBy(() -> run(cluster, "operate/backup.md", " --every ")).hasMessageContaining("Approval is needed");
             Awaitility.await()
                     .atMost(PATIENCE)
                     .until(() -> cluster.admin(0, "approval", "list").toString().contains("APPROVED"));
             CofferCommand.run("cluster", "remove", "gateway-2", "--dir=" + temp.resolve("cluster"));
-            run(cluster, "backup.md", " --every ");
+            run(cluster, "operate/backup.md", " --every ");
             cluster.stop();
             loseMetaservers(cluster);
 
-            run(cluster, "restore.md", " cluster restore ");
+            run(cluster, "reference/metadata-operations.md", " cluster restore ");
             cluster.names("metaserver").forEach(cluster::awaitMember);
             assertThat(CofferCommand.end(Map.of(), "cluster", "add", "gateway", "--dir=" + temp.resolve("cluster"))
                             .complaints())
@@ -194,7 +194,7 @@ class ClusterRestoreIT {
 
     /** Runs the command of a page that has these words, with the paths of this test. */
     private String run(ClusterProcesses cluster, String page, String words) throws Exception {
-        String line = new ManualPage("docs/operate/" + page)
+        String line = new ManualPage("docs/" + page)
                 .calls().stream()
                         .filter(text -> text.contains(words))
                         .findFirst()

@@ -162,7 +162,7 @@ public enum JobKind {
             "Moves volume members to emptier disks and wider failure domains."),
     /**
      * It is late one hour after the release, plus the longest time for which [backups keep deleted data](docs/operate/backup.md). Deletions that
-     * [wait for a disk](docs/operate/recover-space.md#deletions-while-a-disk-is-absent) are not late.
+     * [wait for a disk](docs/operate/recover-disks.md#deletions-while-a-disk-is-absent) are not late.
      */
     RECLAIM(Ownership.LEADER, Pause.ALLOWED, "", "Deletes the chunks of deleted data."),
     REGISTRATION(

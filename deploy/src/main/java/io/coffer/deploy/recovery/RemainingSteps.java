@@ -48,7 +48,7 @@ final class RemainingSteps {
         }
         if (SourceSeed.value(states, ValueNames.TIER_STATES).hasRemaining()) {
             steps.add(
-                    "Remote tiers are only read until you take them over: see docs/operate/restore.md#after-a-restore.");
+                    "Remote tiers are only read until you take them over: see docs/operate/recover-cluster.md#after-a-restore.");
         }
         if (SourceSeed.value(states, ValueNames.PAIR).hasRemaining()) {
             steps.add("If this cluster is paired, repeat 'coffer admin pair start'.");

@@ -89,8 +89,7 @@ final class DiskBackupTest {
                 ClusterKey.load(keys).orElseThrow().sealer(new SecureRandom()),
                 () -> Instant.now().plus(ahead));
         key = backups.offerKey();
-        assertThat(cluster.request("PUT", "/a-telling-name", new byte[0]).statusCode())
-                .isEqualTo(200);
+        SOON.until(() -> cluster.request("PUT", "/a-telling-name", new byte[0]).statusCode() == 200);
         put("first");
     }
 

@@ -71,14 +71,14 @@ class RestoreIT {
     /** The commands of the two pages. */
     private static List<String> commands() throws IOException {
         List<String> commands = new ArrayList<>();
-        for (String page : List.of("backup.md", "restore.md")) {
+        for (String page : List.of("backup.md", "recover-cluster.md")) {
             new ManualPage("docs/operate/" + page)
                     .calls().stream()
                             // The pages also mention commands of other features.
                             .filter(line -> line.contains(" /backup/coffer")
                                     || (page.equals("backup.md") && line.contains(" backup ")))
-                            // ClusterRestoreIT runs the others.
-                            .filter(line -> !line.contains(" --config ") && !line.contains(" cluster "))
+                            // RecoverCommandTest has the way back for a cluster.
+                            .filter(line -> !line.startsWith("coffer recover"))
                             .forEach(commands::add);
         }
         return commands;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** The loss of all metadata, and the restore of the last complete backup by the steps of docs/operate/restore.md. */
+/** The loss of all metadata, and the restore of the last complete backup by the steps of docs/operate/recover-cluster.md. */
 final class Disaster {
     private static final Pattern LOST = Pattern.compile("(?m)^lost: (\\S+)(?: \\(version (\\S+)\\))?$");
 

@@ -101,7 +101,7 @@ class RecoverClusterPageIT {
         }
         awaitHealth(2 * HOSTS);
         host(1).sh("echo " + recoveryKey + " > recovery.key; "
-                + PAGE.commands("The recovery key").lines().findFirst().orElseThrow());
+                + new ManualPage("docs/operate/backup.md").commands("The recovery key").lines().findFirst().orElseThrow());
     }
 
     /** Makes a backup target with a window, a locked object, and a split bucket. */

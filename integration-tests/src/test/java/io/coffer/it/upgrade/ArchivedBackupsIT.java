@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The stores of each release lose all their metadata, and get them back from the backups that this release wrote, as in docs/operate/restore.md. */
+/** The stores of each release lose all their metadata, and get them back from the backups that this release wrote, as in docs/operate/recover-cluster.md. */
 @OwnCluster
 @Tag(Suite.UPGRADE)
 class ArchivedBackupsIT {

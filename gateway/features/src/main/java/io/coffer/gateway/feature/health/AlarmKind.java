@@ -27,7 +27,7 @@ public enum AlarmKind {
      */
     CLASS_FULL(Severity.CRITICAL),
     /**
-     * A [disk is full](docs/operate/recover-space.md#a-disk-is-full). In a cluster, a class that takes only small objects raises
+     * A [disk is full](docs/operate/recover-disks.md#a-disk-is-full). In a cluster, a class that takes only small objects raises
      * {@code DISK_NEARLY_FULL} instead.
      */
     DISK_FULL(Severity.CRITICAL),
@@ -135,11 +135,11 @@ public enum AlarmKind {
     BACKUP_OVERDUE(Severity.WARNING),
     /** The last attempt at a [backup](docs/operate/backup.md#monitor-backups) had a problem. */
     BACKUP_FAILED(Severity.WARNING),
-    /** The [backup on the data disks](docs/operate/recover-cluster.md#the-backup-on-the-data-disks) has been behind for two minutes or more. */
+    /** The [backup on the data disks](docs/operate/backup.md#the-backup-on-the-data-disks) has been behind for two minutes or more. */
     DISK_BACKUP_STALLED(Severity.WARNING),
     /** That backup has failed its daily verification, or has had none for three days. */
     DISK_BACKUP_UNVERIFIED(Severity.WARNING),
-    /** [Orphan chunks](docs/operate/recover-space.md#orphan-chunks) await your decision. */
+    /** [Orphan chunks](docs/operate/recover-disks.md#orphan-chunks) await your decision. */
     ORPHANS_HELD(Severity.WARNING),
     /**
      * [Locked versions](docs/use/tiering.md#locked-versions) lie in a remote tier that does not lock them, or a [new
@@ -182,9 +182,9 @@ public enum AlarmKind {
     NO_REDUNDANCY(Severity.NOTICE),
     /** No policy names a disk class, so its disks get no data. */
     CLASS_UNUSED(Severity.NOTICE),
-    /** A cluster from an earlier release keeps no [backup on its data disks](docs/operate/recover-cluster.md#the-backup-on-the-data-disks) yet. */
+    /** A cluster from an earlier release keeps no [backup on its data disks](docs/operate/backup.md#the-backup-on-the-data-disks) yet. */
     NO_DISK_BACKUP(Severity.NOTICE),
-    /** The [recovery key](docs/operate/recover-cluster.md#the-recovery-key), or its replacement, is not confirmed as stored elsewhere. */
+    /** The [recovery key](docs/operate/backup.md#the-recovery-key), or its replacement, is not confirmed as stored elsewhere. */
     RECOVERY_KEY_UNCONFIRMED(Severity.NOTICE),
     /** The metadata have never had a [backup](docs/operate/backup.md) outside the store. */
     NO_BACKUP(Severity.NOTICE);
