@@ -116,7 +116,8 @@ class ClusterRestoreIT {
             run(cluster, "operate/recover-cluster.md", " backup create ");
             cluster.stop();
             loseMetaservers(cluster);
-            assertThat(run(cluster, "reference/metadata-operations.md", " cluster restore ")).contains("Nothing of the backup is lost");
+            assertThat(run(cluster, "reference/metadata-operations.md", " cluster restore "))
+                    .contains("Nothing of the backup is lost");
             assertThat(readAll(s3)).containsAll(restored).contains("after/0");
         }
     }
@@ -154,7 +155,8 @@ class ClusterRestoreIT {
             cluster.stop();
             loseMetaservers(cluster);
 
-            assertThat(run(cluster, "reference/metadata-operations.md", " cluster restore ")).contains("Nothing of the backup is lost");
+            assertThat(run(cluster, "reference/metadata-operations.md", " cluster restore "))
+                    .contains("Nothing of the backup is lost");
             assertThat(readAll(s3)).containsExactlyInAnyOrderElementsOf(acknowledged);
         }
     }
@@ -166,7 +168,8 @@ class ClusterRestoreIT {
         try (ClusterProcesses cluster =
                 ClusterProcesses.start(temp.resolve("cluster"), Map.of("COFFER_CODE", "123456"), 3, 1, 2)) {
             cluster.admin(0, "safeguards", "set", "--approvals=on", "--waiting-time=1s");
-            assertThatThrownBy(() -> run(cluster, "operate/backup.md", " --every ")).hasMessageContaining("Approval is needed");
+            assertThatThrownBy(() -> run(cluster, "operate/backup.md", " --every "))
+                    .hasMessageContaining("Approval is needed");
             Awaitility.await()
                     .atMost(PATIENCE)
                     .until(() -> cluster.admin(0, "approval", "list").toString().contains("APPROVED"));

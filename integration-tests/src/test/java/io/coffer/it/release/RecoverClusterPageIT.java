@@ -27,6 +27,10 @@ import tools.jackson.databind.JsonNode;
 class RecoverClusterPageIT {
     private static final ManualPage PAGE = new ManualPage("docs/operate/recover-cluster.md");
     private static final int HOSTS = Rack.HOSTS;
+
+    /** The number of writes before each failure. */
+    private static final int WRITTEN = 100;
+
     private static final Pattern JOIN_LINE = Pattern.compile("coffer join \\S+:9100 \\S+");
     private static final String ROOT_KEY = Base64.getEncoder().encodeToString(new byte[32]);
     private static final String WITH_ROOT_KEY = " --yes --encryption-key-file root.key";
@@ -36,15 +40,15 @@ class RecoverClusterPageIT {
             printf '%s\\n' COFFER_ENCRYPTION_ROOT_KEY_FILE=/etc/coffer/root.key COFFER_LOCKS_LONGEST_RETENTION=400d >> /etc/coffer/node.env
             """;
 
-    /** The file {@code acknowledged} gets the time and the key of each write that has succeeded. */
+    /** The file {@code acknowledged} gets the time in milliseconds and the key of each write that has succeeded. */
     private static final String WRITES = """
             . ./client.env
             (while [ ! -e stop ]; do head -c 2M /dev/urandom > /srv/$RANDOM; restic backup /srv >> restic.log 2>&1; sleep 5; done) &
             while [ ! -e stop ]; do
               key=$RANDOM$RANDOM
               head -c $((RANDOM % 2 ? 300 : 300000)) /dev/urandom > objects/$key
-              put split/$key objects/$key -H x-amz-server-side-encryption:AES256 && echo "$(date +%s) $key" >> acknowledged
-              sleep 1
+              put split/$key objects/$key -H x-amz-server-side-encryption:AES256 && echo "$(date +%s%3N) $key" >> acknowledged
+              sleep 0.05
             done
             wait
             """;
@@ -68,12 +72,36 @@ class RecoverClusterPageIT {
                 long failed = destroyUnderLoad(1, 2);
                 reinstall(Map.of(1, List.of("1A", "1B"), 2, List.of("2A", "2B")));
                 assertThat(recover(2)).contains("The line has yet to run for store-4");
-                check(failed, 2 * HOSTS);
+                var _ = check(failed, 2 * HOSTS);
+
+                beginWrites();
+                failed = Instant.now().toEpochMilli();
+                for (int number : rack.numbers()) {
+                    host(number).sh("systemctl poweroff --no-block");
+                }
+                for (int number : rack.numbers()) {
+                    host(number).awaitEnd();
+                }
+                rack.destroy(1, 2, 3, 4);
+                office.sh("systemctl stop writes");
+                reinstall(Map.of(
+                        1,
+                        List.of("1A", "1B"),
+                        2,
+                        List.of("2A", "2B"),
+                        3,
+                        List.of("3A", "3B"),
+                        4,
+                        List.of("4A", "4B")));
+                assertThat(recover(1)).doesNotContain("without its log.");
+                assertThat(check(failed, 2 * HOSTS))
+                        .as("the writes that an orderly stop has lost")
+                        .isEmpty();
 
                 failed = destroyUnderLoad(1, 2, 3, 4);
                 reinstall(Map.of(1, List.of("3B", "2A"), 2, List.of("4A"), 3, List.of("1A", "4B"), 4, List.of("2B")));
                 recover(4);
-                check(failed, 2 * HOSTS - 2);
+                assertThat(check(failed, 2 * HOSTS - 2)).hasSizeLessThan(WRITTEN);
             } catch (Throwable failure) {
                 rack.printJournals();
                 throw failure;
@@ -101,7 +129,11 @@ class RecoverClusterPageIT {
         }
         awaitHealth(2 * HOSTS);
         host(1).sh("echo " + recoveryKey + " > recovery.key; "
-                + new ManualPage("docs/operate/backup.md").commands("The recovery key").lines().findFirst().orElseThrow());
+                + new ManualPage("docs/operate/backup.md")
+                        .commands("The recovery key")
+                        .lines()
+                        .findFirst()
+                        .orElseThrow());
     }
 
     /** Makes a backup target with a window, a locked object, and a split bucket. */
@@ -129,19 +161,19 @@ class RecoverClusterPageIT {
         host(1).sh("coffer admin bucket split split 2 --yes --wait 3min");
     }
 
-    /** Cuts the power of some hosts while the clients write, and returns the time in seconds. */
+    /** Cuts the power of some hosts while the clients write, and returns the time in milliseconds. */
     private long destroyUnderLoad(int... numbers) throws Exception {
-        office.sh("rm -f stop; : > acknowledged; cat > writes <<'END'\n" + WRITES
-                + "END\nsystemd-run --unit=writes --collect --working-directory=/root --setenv=HOME=/root bash writes");
-        long began = Instant.now().getEpochSecond();
-        await(() -> assertThat(office.sh("tail -n 1 acknowledged | cut -d ' ' -f 1")
-                        .lines()
-                        .map(Long::parseLong))
-                .anyMatch(last -> last > began + 90));
-        long failed = Instant.now().getEpochSecond();
+        beginWrites();
+        long failed = Instant.now().toEpochMilli();
         rack.destroy(numbers);
         office.sh("systemctl stop writes");
         return failed;
+    }
+
+    private void beginWrites() throws Exception {
+        office.sh("rm -f stop; : > acknowledged; cat > writes <<'END'\n" + WRITES
+                + "END\nsystemd-run --unit=writes --collect --working-directory=/root --setenv=HOME=/root bash writes");
+        await(() -> assertThat(office.sh("cat acknowledged").lines()).hasSizeGreaterThan(WRITTEN));
     }
 
     private void reinstall(Map<Integer, List<String>> drives) throws Exception {
@@ -191,18 +223,20 @@ class RecoverClusterPageIT {
         return report;
     }
 
-    private void check(long failed, int disks) throws Exception {
+    /** Returns the acknowledged writes that are lost. */
+    private List<String> check(long failed, int disks) throws Exception {
         await(() -> client("s3 split > /dev/null"));
         String kept = client("""
                 while read -r time key; do
                   if s3 split/$key 2> /dev/null | cmp -s - objects/$key; then echo kept; else echo "lost $((%d - time))"; fi
                 done < acknowledged
                 """.formatted(failed));
-        note("seconds before the failure of the lost writes: "
-                + kept.lines().filter(line -> line.startsWith("lost")).toList());
-        assertThat(kept.lines())
-                .contains("kept")
-                .allMatch(line -> line.equals("kept") || Integer.parseInt(line.substring(5)) <= 60);
+        List<String> lost = kept.lines().filter(line -> line.startsWith("lost")).toList();
+        note("milliseconds before the failure of the lost writes: " + lost);
+        assertThat(kept.lines().dropWhile("kept"::equals))
+                .as("no write is kept after a lost one")
+                .isEqualTo(lost);
+
         assertThat(client("""
                         s3 locked/contract | cmp - contract
                         s3 locked/contract?versionId=$(sed -n 's/^x-amz-version-id: \\(\\S*\\).*/\\1/ip' contract.headers) -X DELETE || true
@@ -214,6 +248,7 @@ class RecoverClusterPageIT {
         assertThat(json(host(1).sh("coffer admin bucket partitions split --json"))
                         .findValues("groupId"))
                 .hasSize(2);
+        return lost;
     }
 
     private void awaitHealth(int disks) {

@@ -215,6 +215,13 @@ public final class SystemdHost implements AutoCloseable {
         start();
     }
 
+    /** Waits until a host that was told to power off has done so. */
+    void awaitEnd() throws InterruptedException {
+        if (!container.waitFor(TIMEOUT)) {
+            throw new AssertionError("the host has not powered off");
+        }
+    }
+
     private void signalShutdown() {
         container.destroy();
     }
