@@ -261,8 +261,7 @@ public final class BackupRepository {
     }
 
     /**
-     * Deletes the backups before a good one, once it was read back. Those with a later date go too unless they have later changes, because a
-     * wrong clock has dated them.
+     * Deletes the backups before a good one, once it was read back. Their changes decide, because a wrong clock may have dated any of them.
      */
     public void expireBefore(BackupSummary newest, int threads) throws IOException {
         try (Lease lease = leaseOfOwner()) {
@@ -270,8 +269,7 @@ public final class BackupRepository {
             Set<String> good = good(listing);
             List<String> older = listing.backups().stream()
                     .filter(other -> !other.id().equals(newest.id()))
-                    .filter(other -> !other.time().isAfter(newest.time())
-                            || !newest.point().isBehind(other.point()))
+                    .filter(other -> !newest.point().isBehind(other.point()))
                     .map(BackupSummary::id)
                     .toList();
             List<String> replaced = older.stream().filter(good::contains).toList();

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
@@ -59,6 +60,7 @@ public final class BackupFiles {
     /** The unfinished contents that this process has begun, with the times of their last parts. Guarded by the lock. */
     private final Map<String, Long> unfinished = new HashMap<>();
 
+    private final AtomicLong pieceBytes = new AtomicLong();
     private volatile OptionalLong appendedNanos = OptionalLong.empty();
 
     /** A part of a content. */
@@ -74,7 +76,7 @@ public final class BackupFiles {
         try {
             for (long generation : generations()) {
                 for (String file : filesBelow(Long.toString(generation))) {
-                    space.countBackup(sizeOf(file));
+                    count(file, sizeOf(file));
                     if (!readOnly && file.endsWith(FileSystem.TEMPORARY_SUFFIX)) {
                         remove(file);
                     }
@@ -143,7 +145,7 @@ public final class BackupFiles {
                 try {
                     file.write(part, offset);
                 } finally {
-                    space.countBackup(file.size() - offset);
+                    count(path, file.size() - offset);
                 }
                 if (last) {
                     file.sync();
@@ -168,7 +170,10 @@ public final class BackupFiles {
             long ahead = end <= size || !sync || space.isTight()
                     ? 0
                     : Math.max(ZEROS.length, (long) PARTS_AHEAD * part.remaining());
-            space.requireRoomForBackup(Math.max(0, end + ahead - size), true);
+            if (end > size) {
+                // Only new images shorten the log, so it leaves them their room.
+                space.requireRoomForBackup(end + ahead - size + pieceBytes.get(), true);
+            }
             if (offset == 0) {
                 files.createDirectories(StoragePaths.parent(path));
             }
@@ -179,7 +184,7 @@ public final class BackupFiles {
                         file.write(ByteBuffer.wrap(ZEROS, 0, (int) Math.min(ZEROS.length, ahead - at)), end + at);
                     }
                 } finally {
-                    space.countBackup(file.size() - size);
+                    count(path, file.size() - size);
                 }
                 if (sync) {
                     file.sync();
@@ -206,7 +211,7 @@ public final class BackupFiles {
         try (StorageFile former = replaced > 0 && hasKey(path) ? files.open(path, OpenMode.READ_WRITE) : null) {
             files.rename(path + FileSystem.TEMPORARY_SUFFIX, path);
             unfinished.remove(path + FileSystem.TEMPORARY_SUFFIX);
-            space.countBackup(-replaced);
+            count(path, -replaced);
             if (!name.startsWith(PIECES)) {
                 files.syncDirectory(StoragePaths.parent(path));
             }
@@ -310,7 +315,7 @@ public final class BackupFiles {
         } else {
             long size = sizeOf(path);
             files.delete(path);
-            space.countBackup(-size);
+            count(path, -size);
         }
         return true;
     }
@@ -320,7 +325,14 @@ public final class BackupFiles {
         unfinished.keySet().removeAll(Set.of(path, draft));
         long size = sizeOf(path) + sizeOf(draft);
         files.destroy(path);
-        space.countBackup(-size);
+        count(path, -size);
+    }
+
+    private void count(String path, long bytes) {
+        space.countBackup(bytes);
+        if (path.contains(PIECES)) {
+            pieceBytes.addAndGet(bytes);
+        }
     }
 
     private long sizeOf(String path) throws IOException {

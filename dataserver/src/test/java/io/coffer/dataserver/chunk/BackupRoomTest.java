@@ -51,8 +51,13 @@ final class BackupRoomTest {
                             full -> assertThat(full.error()).isEqualTo(ChunkError.DISK_FULL));
 
             BackupFiles backups = store.store.backups(store.disk.id(), true);
+            assertThatThrownBy(() -> {
+                        for (int part = 0; part < PIECES; part++) {
+                            backups.append(1, "log/a", (long) part * PIECE, ByteBuffer.allocate(PIECE), true);
+                        }
+                    })
+                    .hasMessageContaining("full");
             write(backups, 1, "new");
-
             assertThat(backups.list(1, "pieces")).hasSize(2 * PIECES);
         }
     }

@@ -13,6 +13,7 @@ import io.coffer.common.backup.log.LogPositions;
 import io.coffer.common.backup.log.LogWriter;
 import io.coffer.common.chunk.remote.RemoteBackupDisk;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.io.NoSpaceException;
 import io.coffer.metaserver.cut.LogCuts;
 import io.coffer.metaserver.cut.LogGapException;
 import java.io.IOException;
@@ -71,6 +72,7 @@ final class CopyLog {
     private volatile @Nullable Position position;
     private volatile @Nullable BackupSummary images;
     private volatile boolean isBroken;
+    private volatile boolean isFull;
     private volatile boolean rolls;
     private volatile boolean isAbandoned;
     private volatile DiskRound.@Nullable Moment written;
@@ -135,6 +137,7 @@ final class CopyLog {
             try {
                 store(offer);
                 hasFailed = false;
+                isFull = false;
                 problem = "";
             } catch (LogGapException | BackupException e) {
                 LOG.info("the metadata backup on {} needs new images: {}", disk, e.getMessage());
@@ -248,6 +251,7 @@ final class CopyLog {
             LOG.warn("the log of the metadata backup could not be written to {}: {}", disk, reason);
         }
         problem = reason;
+        isFull = NoSpaceException.isBehind(failure);
     }
 
     /** Whether the disk has images that the log continues without a gap. */
@@ -260,7 +264,7 @@ final class CopyLog {
                 && LogChain.positionsOf(newest).sum() >= end.origin;
     }
 
-    /** Whether it has no use without new images, or has become long or old against its images. */
+    /** Whether it has no use without new images, has filled its disk, or has become long or old against its images. */
     boolean needsImages(long nowMillis) {
         Position end = position;
         BackupSummary newest = images;
@@ -269,6 +273,7 @@ final class CopyLog {
         }
         return newest == null
                 || !hasImages()
+                || isFull
                 || segments.get() > LEAST_SEGMENTS + LOG_PER_IMAGE * newest.bytes() / LogWriter.SEGMENT_BYTES
                 || (LogChain.positionsOf(newest).isBehind(end.end)
                         && Math.abs(nowMillis - newest.time().toEpochMilli()) > LONGEST_LIFE.toMillis());

@@ -51,6 +51,9 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(DiskBackupWorker.class);
     private static final Duration LOOKS = Duration.ofSeconds(5);
 
+    /** The other metaservers look more often, because the backup stands still until one of them has taken over. */
+    private static final Duration STANDBY_LOOKS = Duration.ofSeconds(1);
+
     /** The least time between two rounds of images, and between two readings of the marks. */
     private static final Duration INTERVAL = Duration.ofSeconds(24);
 
@@ -64,6 +67,9 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private static final Duration ABSENT_AFTER = Duration.ofMinutes(5);
 
     private static final Duration AVOIDED_FOR = Duration.ofHours(1);
+    /** Images that fail for so long fail the job, because the log grows without them although the backup is current. */
+    private static final Duration IMAGES_FAILING_AFTER = Duration.ofHours(1);
+
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
     private final MetricSet metrics = new MetricSet();
@@ -99,6 +105,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private long generation;
     private DiskRound.@Nullable Moment marked;
     private String problem = "";
+    private long imagesFailingSinceMillis;
     private boolean hasWork;
 
     /** The dependencies of the backup on the data disks. */
@@ -132,11 +139,12 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 "coffer.backup.disks.verified.age.seconds",
                 "The time since the backup on the data disks was read back; NaN if it never was",
                 () -> known.verifiedMillis() == 0 ? Double.NaN : secondsSince(known.verifiedMillis()));
-        this.looks = scheduler.start(Job.every(JobKind.DISK_BACKUP, LOOKS, this::keepCopies)
-                .watching(Changes.Kind.DATA)
-                .awakeWhile(() -> hasWork)
-                .wokenBy(ended)
-                .abandonedAfter(CLOSE_PATIENCE));
+        this.looks = scheduler.start(
+                Job.every(JobKind.DISK_BACKUP, () -> copies.isEmpty() ? STANDBY_LOOKS : LOOKS, this::keepCopies)
+                        .watching(Changes.Kind.DATA)
+                        .awakeWhile(() -> hasWork)
+                        .wokenBy(ended)
+                        .abandonedAfter(CLOSE_PATIENCE));
     }
 
     private double secondsSince(long millis) {
@@ -184,6 +192,18 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 || verification.isPending()
                 || reachable.size() < copies.size()
                 || reachable.stream().anyMatch(copy -> copy.isWriting() || copy.isUnproven());
+        requireImages(outdated.isEmpty() && reachable.stream().noneMatch(DiskCopy::isWriting), reachable);
+    }
+
+    private void requireImages(boolean areCurrent, List<DiskCopy> reachable) throws BackupException {
+        long now = parts.clock.millis();
+        if (areCurrent || (problem.isEmpty() && reachable.stream().noneMatch(DiskCopy::haveImagesFailed))) {
+            imagesFailingSinceMillis = 0;
+        } else if (imagesFailingSinceMillis == 0) {
+            imagesFailingSinceMillis = now;
+        } else if (now - imagesFailingSinceMillis > IMAGES_FAILING_AFTER.toMillis()) {
+            throw new BackupException("the backup on the data disks gets no new images: " + known.problem());
+        }
     }
 
     /** The backup counts as behind, so a renewal that hangs raises the usual alarm. */
@@ -215,7 +235,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 avoidedSince.putIfAbsent(disk, now);
             }
             if (!copy.problem().isEmpty()
-                    && problem.isEmpty()
+                    && (problem.isEmpty() || !copy.log().problem().isEmpty())
                     && shipper.problem().isEmpty()
                     && copy.behindSinceMillis(now) != 0
                     && now - copy.behindSinceMillis(now) > FAILING_AFTER.toMillis()
@@ -255,18 +275,23 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     }
 
     /** Gives the shipper its copies, with new marks if the last ones keep data that no backup needs. Returns whether newer ones are awaited. */
-    private boolean assignLogs(Bound<RecoveryKeys> keys, List<DiskCopy> reachable) throws BackupException {
-        DiskRound.Moment moment = marked;
-        boolean isOutdated = moment == null || hasPassed(moment);
-        if (moment == null || (isOutdated && System.nanoTime() - moment.nanos() >= INTERVAL.toNanos())) {
-            moment = new DiskRound.Moment(parts.clock.millis(), System.nanoTime(), parts.jobs.readMarks());
-            marked = moment;
+    private boolean assignLogs(Bound<RecoveryKeys> keys, List<DiskCopy> reachable) {
+        DiskRound.Moment last = marked;
+        boolean isOutdated = true;
+        try {
+            isOutdated = last == null || hasPassed(last);
+            if (last == null || (isOutdated && System.nanoTime() - last.nanos() >= INTERVAL.toNanos())) {
+                marked = new DiskRound.Moment(parts.clock.millis(), System.nanoTime(), parts.jobs.readMarks());
+            }
+        } catch (BackupException e) {
+            // A group that does not answer also stops the cuts, and the stored state must say so.
+            LOG.debug("the backup keeps its earlier marks", e);
         }
         shipper.assign(new LogShipper.Assignment(
                 keys,
                 reachable.stream().map(DiskCopy::log).toList(),
                 copies.values().stream().map(DiskCopy::log).toList(),
-                moment.marks()));
+                marked == null ? known.marks() : marked.marks()));
         return isOutdated;
     }
 
@@ -376,7 +401,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     private String describe(List<DiskCopy> reachable, long behindSince) {
         return Stream.concat(
-                        Stream.of(problem, verification.problem(), behindSince == 0 ? "" : shipper.problem()),
+                        Stream.of(verification.problem(), problem, behindSince == 0 ? "" : shipper.problem()),
                         Stream.concat(
                                 reachable.stream().map(DiskCopy::problem),
                                 Stream.of(
@@ -428,10 +453,9 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         verification.abandon();
     }
 
-    /** The copies to which this server adds its last entries when it stops; empty if the backup has no log, or waits for a renewal. */
+    /** The copies to which this server adds its last entries when it stops; empty if the backup has no log. */
     Optional<FinalEntries.Place> finalPlace() {
-        return lastKeys.filter(keys -> hasLog() && !keys.isPaused())
-                .map(keys -> new FinalEntries.Place(keys.value(), known, version));
+        return lastKeys.filter(_ -> hasLog()).map(keys -> new FinalEntries.Place(keys, known, version));
     }
 
     @Override
@@ -441,20 +465,38 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     @Override
     public void close() throws InterruptedException {
+        looks.close();
         try {
-            if (finalPlace().isPresent()
-                    && Stream.of(Changes.Kind.values())
-                            .anyMatch(kind -> changes.calm(kind).isZero())) {
-                Thread.sleep(LINGERING);
+            if (finalPlace().isPresent()) {
+                linger();
             }
         } finally {
-            looks.close();
             shipping.close();
         }
         List<DiskCopy> running = List.copyOf(copies.values());
         abandonAll();
         for (DiskCopy copy : running) {
             copy.await(CLOSE_PATIENCE);
+        }
+    }
+
+    /** A writer names its successor, and goes on until that one has begun. The cluster map would show its absence only after seconds. */
+    private void linger() throws InterruptedException {
+        boolean isBusy = Stream.of(Changes.Kind.values())
+                .anyMatch(kind -> changes.calm(kind).isZero());
+        boolean handsOver = !copies.isEmpty()
+                && Thread.startVirtualThread(this::nameSuccessor).join(LINGERING);
+        if (isBusy) {
+            Thread.sleep(handsOver ? LINGERING.plus(STANDBY_LOOKS) : LINGERING);
+        }
+    }
+
+    private void nameSuccessor() {
+        ClusterMap map = parts.map.get();
+        try {
+            var _ = parts.values.changeState(stored -> isWriter(stored, map) ? stored.handedOver(map) : stored);
+        } catch (BackupException e) {
+            LOG.debug("the backup has no named successor", e);
         }
     }
 }

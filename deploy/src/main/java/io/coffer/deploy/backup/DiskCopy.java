@@ -116,6 +116,11 @@ public final class DiskCopy {
         return behindSinceMillis != 0 || damaged;
     }
 
+    /** Whether its last images could not be written. */
+    boolean haveImagesFailed() {
+        return !problem.isEmpty();
+    }
+
     String problem() {
         return problem.isEmpty() ? log.problem() : problem;
     }
@@ -203,7 +208,7 @@ public final class DiskCopy {
                     open(disk, keys.value(), source.identity().cluster(), round.moment.millis());
             boolean isCut = round.images.version() >= KnownVersions.RELEASE_0_6;
             long below = isCut ? log.beginAt(new LogPositions(round.images.applied()), repository, replacedBelow) : 0;
-            Duration pacing = log.hasImages() ? ImageCopy.GENTLE.longest() : URGENT_PACING;
+            Duration pacing = log.hasImages() && log.problem().isEmpty() ? ImageCopy.GENTLE.longest() : URGENT_PACING;
             BackupSummary made;
             try (BackupWriter writer = repository.write()) {
                 new ImageCopy(threads, pacing).add(round.images, writer, _ -> {});

@@ -1,6 +1,7 @@
 package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.disk.DiskBackupState;
 import io.coffer.common.backup.disk.RecoveryKeys;
 import io.coffer.common.backup.log.BackupLog;
@@ -39,7 +40,7 @@ public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker
     private static final int OWN_DISKS = 2;
 
     /** The last knowledge of the backup, because the metadata do not answer any more. */
-    record Place(RecoveryKeys keys, DiskBackupState state, int version) {}
+    record Place(Bound<RecoveryKeys> keys, DiskBackupState state, int version) {}
 
     @Override
     public void close() throws InterruptedException {
@@ -48,6 +49,14 @@ public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker
         Node self = map.nodes().get(parts.self());
         if (place.isEmpty() || self == null || place.get().state.disks().isEmpty()) {
             return;
+        }
+        if (place.get().keys.isPaused()
+                || place.get().state.generation() != place.get().keys.value().generation()) {
+            LOG.warn(
+                    "the backup on the data disks is behind, because it waits for a new recovery key or its first images. Before you erase the metaservers, start the cluster again, and wait until 'coffer admin status' shows that backup as current");
+            if (place.get().keys.isPaused()) {
+                return;
+            }
         }
         List<Disk> disks = disks(map, self, place.get().state);
         long millis = parts.clock().millis();
@@ -91,11 +100,13 @@ public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker
 
     /** Only the writer of the backup founds the repository of a copy. Returns whether the disk has the entries. */
     private boolean write(Place place, ClusterMap map, Disk disk, long millis) {
-        RemoteBackupDisk files = parts.disk(map, disk, place.keys.generation());
+        RemoteBackupDisk files = parts.disk(map, disk, place.keys.value().generation());
         try {
             BackupRepository repository = place.state.disks().contains(disk.id())
-                    ? BackupRepository.openToRead(files, place.keys.key().backupKey())
-                    : DiskCopy.open(files, place.keys, parts.source().identity().cluster(), millis);
+                    ? BackupRepository.openToRead(
+                            files, place.keys.value().key().backupKey())
+                    : DiskCopy.open(
+                            files, place.keys.value(), parts.source().identity().cluster(), millis);
             AtomicLong number = new AtomicLong(millis);
             LogWriter writer = new LogWriter(
                     files,

@@ -170,6 +170,10 @@ final class RecoveredState {
     /** Tells the losses that a comparison with the disks cannot list. */
     void tellLosses() {
         out.accept("Every change after " + source.time() + " will be lost.");
+        if (source.log().leavesStopsOut()) {
+            out.accept(
+                    "Some metaservers have saved later changes when they stopped, which cannot be used without those of the others. If you can bring further disks, answer no.");
+        }
         if (source.isSurvivor() && hosts.hasSplits()) {
             out.accept(
                     "WARNING: An object that was being renamed in a split bucket at that moment may be lost without being listed.");

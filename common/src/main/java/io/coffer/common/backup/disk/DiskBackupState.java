@@ -73,6 +73,27 @@ public record DiskBackupState(
                 .map(Node::id);
     }
 
+    /** The state after the writer has named the next metaserver that is up, if there is one. */
+    public DiskBackupState handedOver(ClusterMap map) {
+        Optional<NodeId> leaving = writerOn(map);
+        Optional<NodeId> next = map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER && node.state() == Node.State.UP)
+                .sorted(Comparator.comparing(Node::label))
+                .map(Node::id)
+                .filter(id -> !leaving.equals(Optional.of(id)))
+                .findFirst();
+        return new DiskBackupState(
+                next.or(() -> writer),
+                generation,
+                disks,
+                marks,
+                takenMillis,
+                verifiedMillis,
+                behindSinceMillis,
+                problem,
+                cleared);
+    }
+
     public DiskBackupState withCleared(List<DiskId> other) {
         return new DiskBackupState(
                 writer, generation, disks, marks, takenMillis, verifiedMillis, behindSinceMillis, problem, other);

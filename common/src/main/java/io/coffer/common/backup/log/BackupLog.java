@@ -111,16 +111,14 @@ public record BackupLog(BackupTarget target, RepositoryKey key) {
                 .filter(segment -> numberOf(segment) < below)
                 .toList());
         for (String stop : segments(STOPS)) {
-            List<LogRun> later = new ArrayList<>();
-            read(
-                    stop,
-                    run -> {
-                        if (later.isEmpty() && run.through() > images.get(run.group())) {
-                            later.add(run);
-                        }
-                    },
-                    _ -> {});
-            if (later.isEmpty()) {
+            Stops own = new Stops(new LogCut(0, 0, images));
+            List<LogEnd> ends = new ArrayList<>();
+            read(stop, own::note, ends::add);
+            boolean isLater = own.haveCommandsAfter(images)
+                    || ends.stream()
+                            .anyMatch(end -> images.groups().stream()
+                                    .anyMatch(group -> end.positions().get(group) > images.get(group)));
+            if (!isLater) {
                 replaced.add(stop);
             }
         }

@@ -5,25 +5,56 @@ import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.id.GroupId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The entries that lead from the images of a backup to the latest state that the cluster really had and that its log reaches without a gap.
  *
- * <p>That state is a cut, or the union of the stops after it. The stops count only if each group's last leader has left one, because a command is
- * acknowledged by its leader: they then have every acknowledged command, and with it everything that the command depends on. Immutable.
+ * <p>That state is a cut, or the union of the {@link Stops} after it. Immutable.
  */
 public final class LogChain {
+    private static final Logger LOG = LoggerFactory.getLogger(LogChain.class);
+
     private final BackupSummary images;
     private final LogCut end;
     private final List<Segment> segments;
+    private final boolean leavesStopsOut;
 
-    private record Segment(BackupLog log, String name) {}
+    private record Segment(BackupLog log, String name) {
+        /** Each stop is on several disks, so one that cannot be read is passed over. */
+        void read(LogRun.Sink runs, Consumer<LogEnd> ends) throws IOException {
+            try {
+                log.read(
+                        name,
+                        run -> {
+                            try {
+                                runs.add(run);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        ends);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            } catch (IOException e) {
+                if (!name.startsWith(BackupLog.STOPS)) {
+                    throw e;
+                }
+                LOG.warn("{} in {} cannot be read: {}", name, log.target(), e.getMessage());
+            }
+        }
+    }
 
     /** Takes the entries of a chain. Each group's come in their order, and a child's after the entry that has forked it. */
     @FunctionalInterface
@@ -31,7 +62,8 @@ public final class LogChain {
         void apply(GroupId group, LogRun.Entry entry) throws IOException;
     }
 
-    private LogChain(BackupSummary images, LogCut end, List<Segment> segments) {
+    private LogChain(BackupSummary images, LogCut end, List<Segment> segments, boolean leavesStopsOut) {
+        this.leavesStopsOut = leavesStopsOut;
         this.images = images;
         this.end = end;
         this.segments = List.copyOf(segments);
@@ -42,7 +74,8 @@ public final class LogChain {
         return new LogChain(
                 images,
                 new LogCut(images.time().toEpochMilli(), images.point().clusterVersion(), positionsOf(images)),
-                List.of());
+                List.of(),
+                false);
     }
 
     public static LogPositions positionsOf(BackupSummary images) {
@@ -52,38 +85,40 @@ public final class LogChain {
     /**
      * Reads a log, and finds how far it leads.
      *
-     * @param others the locations of the same generation whose stops count, which may include this one
+     * @param others the locations of the same generation whose stops count, which may include this one. One that fails is passed over
      */
     public static LogChain find(BackupSummary images, BackupLog log, List<BackupLog> others) throws IOException {
         Reach reach = new Reach(positionsOf(images));
-        List<Segment> used = new ArrayList<>(segmentsOf(log, BackupLog.LOG));
-        LogCut[] last = {none(images).end};
-        for (Segment segment : used) {
-            log.read(segment.name, reach::extend, end -> {
-                if (reach.has(end.positions()) && !end.positions().isBehind(last[0].positions())) {
-                    last[0] = end.cut();
+        List<Segment> segments = new ArrayList<>(segmentsOf(log, BackupLog.LOG));
+        AtomicReference<LogCut> cut = new AtomicReference<>(none(images).end);
+        for (Segment segment : segments) {
+            segment.read(reach::extend, end -> {
+                if (reach.has(end.positions())
+                        && !end.positions().isBehind(cut.get().positions())) {
+                    cut.set(end.cut());
                 }
             });
         }
-        LogChain toCut = new LogChain(images, last[0], used);
-
-        List<Segment> ofStops = new ArrayList<>();
-        for (BackupLog other : others) {
-            ofStops.addAll(segmentsOf(other, BackupLog.STOPS));
+        Stops stops = new Stops(cut.get());
+        LogCut end = cut.get();
+        int used = segments.size();
+        for (Segment segment : stopsIn(others)) {
+            segments.add(segment);
+            segment.read(
+                    run -> {
+                        reach.extend(run);
+                        stops.note(run);
+                    },
+                    stops::note);
+            // The hosts may have started and stopped again, so the stops so far can be complete although all of them
+            // are not.
+            Optional<LogCut> complete = stops.unionIfComplete().filter(union -> reach.has(union.positions()));
+            if (complete.isPresent()) {
+                end = complete.get();
+                used = segments.size();
+            }
         }
-        ofStops.sort(Comparator.comparing(Segment::name));
-        List<LogEnd> stops = new ArrayList<>();
-        for (Segment segment : ofStops) {
-            segment.log.read(segment.name, reach::extend, stops::add);
-        }
-        LogCut union = stops.stream()
-                .filter(stop -> toCut.end.positions().isBehind(stop.positions()))
-                .map(LogEnd::cut)
-                .reduce(toCut.end, LogChain::union);
-        used.addAll(ofStops);
-        return reach.has(union.positions()) && areFinal(stops, union.positions())
-                ? new LogChain(images, union, used)
-                : toCut;
+        return new LogChain(images, end, segments.subList(0, used), stops.haveCommandsAfter(end.positions()));
     }
 
     private static List<Segment> segmentsOf(BackupLog log, String directory) throws IOException {
@@ -92,18 +127,26 @@ public final class LogChain {
                 .toList();
     }
 
-    private static LogCut union(LogCut one, LogCut other) {
-        return new LogCut(
-                Math.max(one.millis(), other.millis()),
-                Math.max(one.version(), other.version()),
-                one.positions().latest(other.positions()));
+    /** In the order of their times. */
+    private static List<Segment> stopsIn(List<BackupLog> locations) {
+        List<Segment> stops = new ArrayList<>();
+        for (BackupLog location : locations) {
+            try {
+                stops.addAll(segmentsOf(location, BackupLog.STOPS));
+            } catch (IOException e) {
+                LOG.warn(
+                        "{} cannot be searched for the metaservers' last entries: {}",
+                        location.target(),
+                        e.getMessage());
+            }
+        }
+        stops.sort(Comparator.comparing(Segment::name));
+        return stops;
     }
 
-    private static boolean areFinal(List<LogEnd> stops, LogPositions positions) {
-        return positions.groups().stream()
-                .allMatch(group -> stops.stream()
-                        .anyMatch(stop ->
-                                stop.led().contains(group) && stop.positions().get(group) == positions.get(group)));
+    /** Whether stopped metaservers have left commands that the chain lacks, because the stops of others are missing. */
+    public boolean leavesStopsOut() {
+        return leavesStopsOut;
     }
 
     public LogCut end() {
@@ -134,8 +177,7 @@ public final class LogChain {
     public void replay(Replay replay) throws IOException {
         Reach reach = new Reach(positionsOf(images));
         for (Segment segment : segments) {
-            segment.log.read(
-                    segment.name,
+            segment.read(
                     run -> {
                         long had = reach.get(run.group());
                         reach.extend(run);

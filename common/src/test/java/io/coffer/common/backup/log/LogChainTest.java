@@ -128,6 +128,44 @@ final class LogChainTest {
     }
 
     @Test
+    void aLaterStopOfOneFollowerVoidsNoCompleteOnes() throws IOException {
+        cut(disk.writer(BackupLog.LOG), IMAGES, at(3, 3));
+        stop(disk, at(3, 3), at(4, 50), SYSTEM, BUCKETS);
+        assertThat(chain().leavesStopsOut()).isFalse();
+
+        stop(disk, at(4, 50), at(5, 50));
+        assertThat(chain().end().positions()).isEqualTo(at(4, 50));
+        assertThat(chain().leavesStopsOut()).isTrue();
+    }
+
+    @Test
+    void theChildOfAnUndoneSplitVoidsNoStopAndKeepsNone() throws IOException {
+        GroupId child = new GroupId(GroupId.FIRST_FORKED);
+        LogWriter follower = disk.writer(BackupLog.STOPS);
+        follower.add(new LogRun(child, 1, 2, List.of()));
+        follower.finish(LogEnd.ofStop(new LogCut(1, 9, IMAGES.latest(LogPositions.of(Map.of(child, 2L)))), Set.of()));
+        stop(disk, IMAGES, at(4, 5), SYSTEM, BUCKETS);
+        assertThat(chain().end().positions()).isEqualTo(at(4, 5));
+
+        disk.log.expire(0, at(9, 9));
+        assertThat(disk.log.segments(BackupLog.STOPS)).isEmpty();
+    }
+
+    @Test
+    void aFailingDiskHidesNeitherTheLogNorTheStopsOfAnother() throws IOException {
+        cut(disk.writer(BackupLog.LOG), IMAGES, at(3, 3));
+        stop(disk, at(3, 3), at(4, 5), SYSTEM, BUCKETS);
+        stop(other, at(3, 3), at(4, 5), SYSTEM, BUCKETS);
+        LogChain found = chain();
+
+        other.files.powerOff();
+        assertThat(chain().end()).isEqualTo(found.end());
+        List<Long> indexes = new ArrayList<>();
+        found.replay((_, entry) -> indexes.add(entry.index()));
+        assertThat(indexes).containsExactly(3L, 3L, 4L, 4L, 5L);
+    }
+
+    @Test
     void stopsThatDoNotReachBackToTheLogCountForNothing() throws IOException {
         cut(disk.writer(BackupLog.LOG), IMAGES, at(3, 3));
         stop(other, at(3, 4), at(5, 6), SYSTEM, BUCKETS);

@@ -8,7 +8,6 @@ import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.SoleWriterTarget;
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.StoragePaths;
@@ -23,7 +22,7 @@ import java.util.UUID;
 public final class TestLogs {
     private static final ClusterId CLUSTER = new ClusterId(new UUID(1, 2));
 
-    public final FileSystem files = new CrashableFileSystem();
+    public final CrashableFileSystem files = new CrashableFileSystem();
     public final BackupLog log;
     private final SplittableRandom random = new SplittableRandom(1);
     private long segments;
