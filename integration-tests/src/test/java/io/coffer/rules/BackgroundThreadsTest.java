@@ -39,6 +39,8 @@ final class BackgroundThreadsTest {
                         "ChunkServer",
                         "ClusterMember",
                         "CopyScrub",
+                        "DataserverProcess",
+                        "DiskBackupWorker",
                         "Disks",
                         "KernelProbe",
                         "Rehearsal",

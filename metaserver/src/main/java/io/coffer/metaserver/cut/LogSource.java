@@ -22,7 +22,7 @@ public interface LogSource {
 
     /**
      * @param nowNanos the server's monotonic clock when it received the question
-     * @param positions of the groups that it leads, and has led since the moment
+     * @param positions the ends of the groups that it leads, and has led since the moment
      * @param listed the groups on the cluster map, read after the positions; empty unless it leads the system group
      * @param version the cluster version, on the same terms
      */
