@@ -178,7 +178,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             marked = null;
         }
         List<DiskCopy> reachable = place(keys.get(), map);
-        boolean awaitsMarks = hasLog() && assignLogs(keys.get(), reachable);
+        boolean awaitsMarks = hasLog() && assignLogs(keys.get(), reachable, map);
         List<DiskCopy> outdated = outdated(reachable);
         // A copy that was still writing when the others began does not wait for their next round.
         if (outdated.stream().anyMatch(copy -> !copy.wasAttemptedWithin(INTERVAL))) {
@@ -275,12 +275,14 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     }
 
     /** Gives the shipper its copies, with new marks if the last ones keep data that no backup needs. Returns whether newer ones are awaited. */
-    private boolean assignLogs(Bound<RecoveryKeys> keys, List<DiskCopy> reachable) {
+    private boolean assignLogs(Bound<RecoveryKeys> keys, List<DiskCopy> reachable, ClusterMap map) {
         DiskRound.Moment last = marked;
         boolean isOutdated = true;
         try {
             isOutdated = last == null || hasPassed(last);
-            if (last == null || (isOutdated && System.nanoTime() - last.nanos() >= INTERVAL.toNanos())) {
+            if (last == null
+ || !last.coversAll(map.bucketGroups())
+ || (isOutdated && System.nanoTime() - last.nanos() >= INTERVAL.toNanos())) {
                 marked = new DiskRound.Moment(parts.clock.millis(), System.nanoTime(), parts.jobs.readMarks());
             }
         } catch (BackupException e) {

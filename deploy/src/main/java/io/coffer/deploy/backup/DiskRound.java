@@ -3,6 +3,7 @@ package io.coffer.deploy.backup;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Changes;
 import io.coffer.metaserver.image.MetadataImages;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -23,6 +24,11 @@ final class DiskRound {
         boolean hasChanges(Changes changes) {
             return Stream.of(Changes.Kind.values())
                     .anyMatch(kind -> changes.calm(kind).toNanos() < System.nanoTime() - nanos);
+        }
+
+        /** Whether the marks keep the deleted data of all these groups. A forked group has the marks of the others. */
+        boolean coversAll(Collection<GroupId> groups) {
+            return groups.stream().allMatch(group -> group.isForked() || marks.containsKey(group));
         }
     }
 

@@ -127,6 +127,7 @@ final class DiskBackupTest {
             assertThat(restarts).isLessThan(10);
             cluster.stop();
             restart(Duration.ZERO);
+            cluster.startGateway("");
             long before = System.currentTimeMillis();
             SOON.until(() ->
                     cluster.request("PUT", "/a-telling-name/small", new byte[1]).statusCode() == 200);
