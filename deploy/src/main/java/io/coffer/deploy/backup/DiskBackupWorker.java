@@ -281,8 +281,8 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         try {
             isOutdated = last == null || hasPassed(last);
             if (last == null
- || !last.coversAll(map.bucketGroups())
- || (isOutdated && System.nanoTime() - last.nanos() >= INTERVAL.toNanos())) {
+                    || !last.coversAll(map.bucketGroups())
+                    || (isOutdated && System.nanoTime() - last.nanos() >= INTERVAL.toNanos())) {
                 marked = new DiskRound.Moment(parts.clock.millis(), System.nanoTime(), parts.jobs.readMarks());
             }
         } catch (BackupException e) {
