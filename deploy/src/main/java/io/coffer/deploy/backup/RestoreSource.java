@@ -246,10 +246,11 @@ public final class RestoreSource implements Closeable {
         tellLost(states);
         DiskSurvey.Unknown unknown = states.survey().unknown();
         if (unknown.chunks() > 0) {
-            tell(unknown.chunks() + " chunks of " + rounded(unknown.bytes()) + " are not in the backup, stored from "
-                    + Instant.ofEpochMilli(unknown.oldestMillis()) + " to "
-                    + Instant.ofEpochMilli(unknown.newestMillis())
-                    + ". They stay until you let them go: 'coffer admin orphan list' shows them after a day.");
+            tell(
+                    unknown.chunks() + " chunks of " + rounded(unknown.bytes()) + " are not in the backup, stored from "
+                            + Instant.ofEpochMilli(unknown.oldestMillis()) + " to "
+                            + Instant.ofEpochMilli(unknown.newestMillis())
+                            + ". Objects that were written after the backup are lost, but these chunks stay until you let them go: 'coffer admin orphan list' shows them after a day.");
         }
         return positions;
     }

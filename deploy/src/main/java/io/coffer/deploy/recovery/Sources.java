@@ -71,9 +71,15 @@ public final class Sources implements Closeable {
         chosen = id;
         if (backups.stream().noneMatch(this::isAllowed)) {
             throw new BackupException("there is no readable backup '" + id.orElseThrow() + "' in " + place
-                    + ": 'coffer admin backup list' shows their ids");
+                    + ": 'coffer admin backup list PLACE --key-file FILE' shows their ids");
         }
         found.addAll(backups);
+    }
+
+    /** The state that the recovery aims at, as a predicate of a sentence. */
+    public String describeGoal() {
+        return chosen.map(id -> "goes back to the backup " + id + ", which gives up every later change")
+                .orElse("finds the newest metadata");
     }
 
     /** Adds the exported state of this host's own metaserver, if there is one. */

@@ -122,7 +122,9 @@ public final class RecoverCommand extends HostCommand {
         }
         Sources sources = new Sources(key(), skipsLater, dialogue::say);
         if (from != null) {
-            sources.addOutside(endpoint.at(from, fromKeyFile, machine.environment()), Optional.ofNullable(backup));
+            sources.addOutside(
+                    endpoint.at(from, fromKeyFile, machine.environment()),
+                    Optional.ofNullable(backup).map(String::strip));
         }
         return sources;
     }
@@ -218,9 +220,8 @@ public final class RecoverCommand extends HostCommand {
                             seed.get().metaservers(), recovery.host().past().members())) {
                 ServingCheck.refuseIfServing(config);
             }
-            dialogue.say(
-                    "Most metaservers do not answer. This command stops this host, waits for the others, and finds the newest metadata."
-                            + " It asks again before anything is lost.");
+            dialogue.say("Most metaservers do not answer. This command stops this host, waits for the others, and "
+                    + sources.describeGoal() + ". It lists the losses, and without --yes it then asks again.");
             if (!confirm(dialogue)) {
                 return false;
             }
@@ -242,6 +243,11 @@ public final class RecoverCommand extends HostCommand {
             dialogue.change("The metadata are recovered.");
             offer = Optional.of(new RenewalOffer(machine, recovered.hosts()));
             recovered.steps().forEach(step -> dialogue.warn("next", step));
+            if (backup != null) {
+                dialogue.warn(
+                        "next",
+                        "Users and access keys that were deleted after this backup are back, and the backup location must be taken over: see docs/operate/recover-cluster.md#after-a-restore.");
+            }
         } finally {
             if (ownConfiguration().isEmpty()) {
                 files.handOver(recovery.host());
@@ -276,7 +282,7 @@ public final class RecoverCommand extends HostCommand {
                     var _ = RecoverCommand.this.confirm(dialogue);
                 } catch (SetupException e) {
                     throw new BackupException(
-                            "the recovery was not confirmed, and no object was changed. The hosts wait until you run this command again");
+                            "the recovery was not confirmed, and no object was changed. Hosts that have run the line wait until you run this command again. If there are none, you can also cancel by starting the nodes");
                 }
             }
         };

@@ -105,8 +105,8 @@ final class RecoverCommandTest extends RecoveryHosts {
                 .contains("stop every host first");
         hosts.forEach(FakeHost::close);
 
-        assertThat(recover(first, hosts.subList(1, 3), "--yes", "--from", outside, "--backup", id))
-                .contains("Reading backup " + id);
+        assertThat(recover(first, hosts.subList(1, 3), "--yes", "--from", outside, "--backup", id + " "))
+                .contains("goes back to the backup " + id, "Reading backup " + id);
         requireGone("later");
         awaitWhole(6);
     }
