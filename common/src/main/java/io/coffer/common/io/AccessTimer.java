@@ -49,7 +49,6 @@ public final class AccessTimer {
     private volatile @Nullable Ticker ticker;
     private volatile long accessMicros;
     private volatile boolean costly;
-    private volatile boolean syncsQuickly;
 
     private long lastTickNanos;
     private long tickedBusyNanos;
@@ -127,7 +126,7 @@ public final class AccessTimer {
                 ? 0
                 : Math.max(1, Math.round(sum(Sample::busyNanos) / accesses / 1000));
         if (accessMicros > 0 && sum(Sample::syncs) > 0) {
-            syncsQuickly = sum(Sample::quickSyncs) * SYNCS_PER_QUICK >= sum(Sample::syncs);
+            boolean syncsQuickly = sum(Sample::quickSyncs) * SYNCS_PER_QUICK >= sum(Sample::syncs);
             costly = accessMicros >= COSTLY_MICROS && !syncsQuickly;
         }
     }
@@ -149,10 +148,5 @@ public final class AccessTimer {
     /** Whether accesses took as long as those of a hard disk, in the last ten seconds that had a sync. */
     public boolean isCostly() {
         return costly;
-    }
-
-    /** Whether the disk is clearly faster than a hard disk. Its syncs must show that too, because reads of prefetched bytes take no time on any disk. */
-    public boolean isQuick() {
-        return syncsQuickly && accessMicros < COSTLY_MICROS / 2;
     }
 }

@@ -35,6 +35,10 @@ final class Libc {
     static final int FALLOC_FL_PUNCH_HOLE = 2;
 
     private static final int RWF_NOWAIT = 8;
+    private static final int O_NOATIME = 0x40000;
+    private static final int F_SETFL = 4;
+    private static final long SYS_CACHESTAT = 451;
+    private static final int POSIX_FADV_RANDOM = 1;
     private static final int POSIX_FADV_WILLNEED = 3;
     private static final int POSIX_FADV_DONTNEED = 4;
     private static final int SEEK_END = 2;
@@ -58,7 +62,9 @@ final class Libc {
     private static final int ENOSPC = 28;
     private static final int EROFS = 30;
     private static final int ENOSYS = 38;
+    private static final int EBADMSG = 74;
     private static final int EOPNOTSUPP = 95;
+    private static final int EUCLEAN = 117;
     private static final int EDQUOT = 122;
 
     private static final StructLayout CAPTURED = Linker.Option.captureStateLayout();
@@ -69,6 +75,8 @@ final class Libc {
             ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(CAPTURED));
 
     private static final Charset PATH_CHARSET = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+
+    private static final boolean NOWAIT_STARTS_NO_IO = nowaitStartsNoIo(System.getProperty("os.version", ""));
 
     private static final Optional<Libc> INSTANCE = load();
 
@@ -88,6 +96,8 @@ final class Libc {
     private final MethodHandle lseek;
     private final MethodHandle flock;
     private final MethodHandle fcntl;
+    private final MethodHandle cachestat;
+    private final long pageBytes;
 
     private Libc(Linker linker) {
         ValueLayout i = ValueLayout.JAVA_INT;
@@ -109,6 +119,21 @@ final class Libc {
         lseek = bind(linker, "lseek", FunctionDescriptor.of(l, i, l, i));
         flock = bind(linker, "flock", FunctionDescriptor.of(i, i, i));
         fcntl = bind(linker, "fcntl", FunctionDescriptor.of(i, i, i, i), variadic);
+        cachestat = bind(linker, "syscall", FunctionDescriptor.of(l, l, l, p, p, l), Linker.Option.firstVariadicArg(1));
+        try {
+            pageBytes =
+                    (int) bind(linker, "getpagesize", FunctionDescriptor.of(i)).invokeExact(STATE.get());
+        } catch (Throwable t) {
+            throw unexpected(t);
+        }
+    }
+
+    /**
+     * Whether a kernel is too old for {@code cachestat} and does not need it. Before 5.9 and again since 6.12, a read with RWF_NOWAIT starts
+     * to fetch the missing pages, and waits for room in the drive's queue.
+     */
+    static boolean nowaitStartsNoIo(String release) {
+        return release.matches("(5\\.(9|1[0-9])|6\\.[0-4])(\\D.*)?");
     }
 
     /** Empty where the system isn't 64-bit Linux, or native access is denied to us. */
@@ -202,6 +227,21 @@ final class Libc {
         return count;
     }
 
+    /**
+     * Ends the two side effects by which a read of cached pages can wait for the drive: the update of the access time, which needs the journal,
+     * and the kernel's read-ahead, which marks pages so that their next reader fetches further ones.
+     *
+     * @return false if the system declines
+     */
+    boolean readOnlyWhatIsAsked(int fd) {
+        try {
+            return (int) fcntl.invokeExact(STATE.get(), fd, F_SETFL, O_NOATIME) == 0
+                    && advise(fd, 0, 0, POSIX_FADV_RANDOM);
+        } catch (Throwable t) {
+            throw unexpected(t);
+        }
+    }
+
     /** The number of bytes read out of the page cache; -1 if the disk would have to be read, or the system can't tell; 0 at the end. */
     long preadCached(int fd, MemorySegment target, long position, String path) throws IOException {
         if (preadv2 == null) {
@@ -210,6 +250,9 @@ final class Libc {
         MemorySegment state = STATE.get();
         long count;
         try (Arena arena = Arena.ofConfined()) {
+            if (!startsNoIo(fd, position, target.byteSize(), arena)) {
+                return -1;
+            }
             MemorySegment vector = arena.allocate(ValueLayout.ADDRESS.byteSize() + Long.BYTES, Long.BYTES);
             vector.set(ValueLayout.ADDRESS, 0, target);
             vector.set(ValueLayout.JAVA_LONG, ValueLayout.ADDRESS.byteSize(), target.byteSize());
@@ -226,6 +269,16 @@ final class Libc {
             case EAGAIN, EINVAL, ENOSYS, EOPNOTSUPP -> -1;
             default -> throw failure("read", path, errno(state));
         };
+    }
+
+    /** Whether a read of a range with RWF_NOWAIT leaves the drive alone. */
+    private boolean startsNoIo(int fd, long position, long length, Arena arena) throws Throwable {
+        MemorySegment range = arena.allocateFrom(ValueLayout.JAVA_LONG, position, length);
+        MemorySegment counts = arena.allocate(ValueLayout.JAVA_LONG, 5); // The first counts the cached pages.
+        if ((long) cachestat.invokeExact(STATE.get(), SYS_CACHESTAT, (long) fd, range, counts, 0L) != 0) {
+            return NOWAIT_STARTS_NO_IO;
+        }
+        return counts.get(ValueLayout.JAVA_LONG, 0) == Math.ceilDiv(position + length, pageBytes) - position / pageBytes;
     }
 
     long pwrite(int fd, MemorySegment source, long position, String path) throws IOException {
@@ -364,7 +417,7 @@ final class Libc {
         return (int) ERRNO.get(state, 0L);
     }
 
-    private static IOException failure(String call, String path, int errno) {
+    static IOException failure(String call, String path, int errno) {
         return switch (errno) {
             case ENOENT -> new FileNotFoundException(path + ": no such file or directory");
             case EEXIST -> new FileExistsException(path);
@@ -385,6 +438,8 @@ final class Libc {
             case EFBIG -> "file too large (EFBIG)";
             case ENOSPC -> "no space left on device (ENOSPC)";
             case EROFS -> "read-only file system (EROFS)";
+            case EBADMSG -> "Bad message (EBADMSG); " + DamagedFileException.REPAIR_ADVICE;
+            case EUCLEAN -> "Structure needs cleaning (EUCLEAN); " + DamagedFileException.REPAIR_ADVICE;
             case EDQUOT -> "quota exceeded (EDQUOT)";
             default -> "errno " + errno;
         };

@@ -1,5 +1,6 @@
 package io.coffer.common.io;
 
+import io.coffer.common.concurrent.Threads;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -7,6 +8,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
+import org.slf4j.LoggerFactory;
 
 /**
  * A file behind a descriptor of its own. Not a {@code FileChannel}, because an interrupt closes those, for every thread
@@ -42,6 +44,7 @@ final class NativeStorageFile implements StorageFile {
     private final UncachedWrites uncached;
 
     private volatile int uses;
+    private volatile boolean readsCached;
 
     NativeStorageFile(Libc libc, int fd, String path, boolean writable, boolean punchHole) {
         this.libc = libc;
@@ -73,6 +76,16 @@ final class NativeStorageFile implements StorageFile {
         return count;
     }
 
+    @Override
+    public void prepareCachedReads() throws IOException {
+        enter();
+        try {
+            readsCached = libc.readOnlyWhatIsAsked(fd);
+        } finally {
+            exit();
+        }
+    }
+
     /** Only into memory outside the heap. */
     @Override
     public boolean readCached(ByteBuffer target, long position) throws IOException {
@@ -81,8 +94,9 @@ final class NativeStorageFile implements StorageFile {
         try {
             long at = position;
             while (target.hasRemaining()) {
-                int count =
-                        target.isDirect() ? (int) libc.preadCached(fd, MemorySegment.ofBuffer(target), at, path) : 0;
+                int count = readsCached && target.isDirect()
+                        ? (int) libc.preadCached(fd, MemorySegment.ofBuffer(target), at, path)
+                        : 0;
                 if (count <= 0) {
                     return false;
                 }
@@ -91,7 +105,18 @@ final class NativeStorageFile implements StorageFile {
             }
             return true;
         } finally {
-            exit();
+            if (leave()) {
+                // The last close of a deleted file frees its blocks.
+                Threads.PLATFORM.unstarted("close-file", this::closeQuietly).start();
+            }
+        }
+    }
+
+    private void closeQuietly() {
+        try {
+            closeDescriptors();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(NativeStorageFile.class).debug("cannot close {}", path, e);
         }
     }
 
@@ -279,10 +304,14 @@ final class NativeStorageFile implements StorageFile {
     }
 
     private void exit() throws IOException {
-        int before = (int) USES.getAndAdd(this, -1);
-        if (before == CLOSED + 1) {
+        if (leave()) {
             closeDescriptors();
         }
+    }
+
+    /** Returns whether the caller has to close the descriptors. */
+    private boolean leave() {
+        return (int) USES.getAndAdd(this, -1) == CLOSED + 1;
     }
 
     private void closeDescriptors() throws IOException {

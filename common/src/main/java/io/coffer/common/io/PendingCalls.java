@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class PendingCalls {
     private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
     private volatile boolean answered;
+    private volatile boolean stalled;
 
     /** A disk may answer reads while its writes hang. */
     public enum Kind {
@@ -78,6 +79,11 @@ public final class PendingCalls {
         return pending.isEmpty();
     }
 
+    /** Whether a call was pending at the last two ticks. */
+    public boolean isStalled() {
+        return stalled;
+    }
+
     /** Makes every pending call one tick older. */
     public Ages tick() {
         int read = 0;
@@ -89,6 +95,7 @@ public final class PendingCalls {
                 read = Math.max(read, call.age);
             }
         }
+        stalled = any > 1;
         return new Ages(read, any);
     }
 }

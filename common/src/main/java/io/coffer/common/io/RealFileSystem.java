@@ -131,7 +131,7 @@ public final class RealFileSystem implements FileSystem {
     }
 
     /**
-     * Opens another process' file for reading.
+     * Opens another process' file for {@link StorageFile#readCached}.
      *
      * @param location as {@link #location} told it
      * @throws IOException if there is no such file, or this process may not read it
@@ -143,7 +143,9 @@ public final class RealFileSystem implements FileSystem {
         if (directory == null || !path.isAbsolute() || !Files.isRegularFile(path)) {
             throw new IOException("it isn't a file");
         }
-        return at(directory).open(path.getFileName().toString(), OpenMode.READ);
+        StorageFile file = at(directory).open(path.getFileName().toString(), OpenMode.READ);
+        file.prepareCachedReads();
+        return file;
     }
 
     @Override

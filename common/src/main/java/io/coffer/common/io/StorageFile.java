@@ -27,7 +27,14 @@ public interface StorageFile extends Closeable {
     }
 
     /**
-     * Fills {@code target} with bytes that the system has in memory: a disk that hangs holds up nobody who reads like this.
+     * Turns the system's read-ahead off for this open file, so that long reads need {@link #prefetch}. Every opener of a file that is read with
+     * {@link #readCached} must call this before its first read, because read-ahead passes from one reader of a page to the next.
+     */
+    default void prepareCachedReads() throws IOException {}
+
+    /**
+     * Fills {@code target} with bytes that the system has in memory: a disk that hangs holds up nobody who reads like this. It needs
+     * {@link #prepareCachedReads}.
      *
      * @return false if it would have to wait for the disk, can't tell, or the file ends earlier; then the target's position and content are
      *     undefined

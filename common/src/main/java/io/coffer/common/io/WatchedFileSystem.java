@@ -115,8 +115,14 @@ public final class WatchedFileSystem implements FileSystem {
         }
 
         @Override
+        public void prepareCachedReads() throws IOException {
+            file.prepareCachedReads();
+        }
+
+        /** A page can be evicted just before it is read, so a disk that seems to hang gets no such reads. */
+        @Override
         public boolean readCached(ByteBuffer target, long position) throws IOException {
-            return file.readCached(target, position);
+            return !calls.isStalled() && file.readCached(target, position);
         }
 
         @Override
@@ -126,10 +132,6 @@ public final class WatchedFileSystem implements FileSystem {
 
         @Override
         public void prefetch(long position, long length) throws IOException {
-            // On flash, the read-ahead of the kernel is faster.
-            if (timer.isQuick()) {
-                return;
-            }
             timer.time(AccessTimer.Kind.PREFETCH, length, () -> {
                 calls.run(READ, () -> file.prefetch(position, length));
                 return length;

@@ -59,16 +59,6 @@ class AccessTimerTest {
         assertThat(timer.isCostly()).isFalse();
     }
 
-    @Test
-    void onlyADiskThatWasMeasuredAsFastIsQuick() {
-        second(1, 0);
-        assertThat(timer.isQuick()).isFalse();
-        syncs(1, 1, 1, 1);
-        assertThat(timer.isQuick()).isTrue();
-        second(10, 1);
-        assertThat(timer.isQuick()).isFalse();
-    }
-
     private void syncs(long... millis) {
         for (long one : millis) {
             now += one * MILLI;

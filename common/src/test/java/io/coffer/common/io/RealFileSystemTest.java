@@ -12,11 +12,15 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RealFileSystemTest extends FileSystemContract {
     private static final int MIB = 1024 * 1024;
@@ -223,6 +227,62 @@ class RealFileSystemTest extends FileSystemContract {
         assertThat(kept.space()).isEqualTo(new FileSystem.Space(all.totalBytes(), 0));
         kept.createDirectories("sub");
         assertThat(kept.subdirectory("sub").space().usableBytes()).isZero();
+    }
+
+    @Test
+    void aCachedReadFetchesNothingAndLeavesTheAccessTime() throws Exception {
+        Path path = directory.resolve("cold");
+        try (StorageFile file = files.open("cold", OpenMode.CREATE);
+                FileChannel channel = FileChannel.open(path);
+                Arena arena = Arena.ofConfined()) {
+            file.prepareCachedReads();
+            file.write(ByteBuffer.allocate(4 * MIB), 0);
+            file.sync();
+            ByteBuffer piece = ByteBuffer.allocateDirect(64 << 10);
+            assumeTrue(file.readCached(piece, 100), "this system can't tell what is in the page cache");
+            file.dropCache();
+            MemorySegment pages = channel.map(FileChannel.MapMode.READ_ONLY, 0, 4 * MIB, arena);
+            assumeTrue(!pages.isLoaded(), "the file system keeps everything in memory");
+            Files.setAttribute(path, "lastAccessTime", FileTime.fromMillis(0));
+
+            file.readFully(piece.clear(), 0);
+            assertThat(file.readCached(piece.clear(), 0)).isTrue();
+            assertThat(file.readCached(piece.clear(), 1)).isFalse();
+            assertThat(file.readCached(piece.clear(), MIB)).isFalse();
+
+            // This waits for the drive, so that any read which the others have started has ended too.
+            file.readFully(piece.clear(), 3 * MIB);
+            assertThat(pages.asSlice(64 << 10, 1).isLoaded()).isFalse();
+            assertThat(pages.asSlice(MIB, 1).isLoaded()).isFalse();
+            assertThat(Files.getAttribute(path, "lastAccessTime")).isEqualTo(FileTime.fromMillis(0));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4.18.0-553.el8, false",
+        "5.4.0, false",
+        "5.9, true",
+        "5.14.0-503.el9, true",
+        "6.1.0-37-amd64, true",
+        "6.12.48+deb13, false",
+        "6.40.1, false",
+        "7.3.0, false"
+    })
+    void onlySomeKernelsAreTrustedWithoutCachestat(String release, boolean trusted) {
+        assertThat(Libc.nowaitStartsNoIo(release)).isEqualTo(trusted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"74, Bad message", "117, Structure needs cleaning"})
+    void aDamagedFileSystemCountsAsDamageAndGetsAdviceOnce(int errno, String text) {
+        for (IOException failure : List.of(Libc.failure("read", "file", errno), new IOException("file: " + text))) {
+            assertThat(DamagedFileException.isBadSector(failure)).isTrue();
+            assertThat(new DamagedFileException("file", String.valueOf(failure.getMessage())).getMessage())
+                    .containsOnlyOnce("xfs_repair");
+        }
+        assertThat(DamagedFileException.isBadSector(Libc.failure("open", "file", 24)))
+                .isFalse();
     }
 
     /** Linux would cut a single advice of this length short. */

@@ -96,9 +96,15 @@ final class SegmentFiles {
         return open(id, readOnly ? OpenMode.READ : OpenMode.READ_WRITE);
     }
 
+    private StorageFile openFile(long id, OpenMode mode) throws IOException {
+        StorageFile file = files.open(path(id), mode);
+        file.prepareCachedReads();
+        return file;
+    }
+
     private StorageFile open(long id, OpenMode mode) throws IOException {
         try {
-            return files.open(path(id), mode);
+            return openFile(id, mode);
         } catch (FileNotFoundException e) {
             if (files.exists(DiskIdentity.FILE_NAME)) {
                 throw new SegmentDamagedException(path(id) + " is missing");
@@ -143,7 +149,7 @@ final class SegmentFiles {
     /** Opens a segment's file whatever it says of itself, which is overwritten then. */
     StorageFile openToFormat(long id) throws IOException {
         try {
-            return files.open(path(id), OpenMode.READ_WRITE);
+            return openFile(id, OpenMode.READ_WRITE);
         } catch (FileNotFoundException e) {
             throw files.exists(DiskIdentity.FILE_NAME) ? new SegmentDamagedException(path(id) + " is missing") : e;
         }

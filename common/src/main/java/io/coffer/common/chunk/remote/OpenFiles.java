@@ -2,6 +2,7 @@ package io.coffer.common.chunk.remote;
 
 import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.concurrent.Threads;
+import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.StorageFile;
 import java.io.IOException;
@@ -20,6 +21,10 @@ final class OpenFiles implements AutoCloseable {
 
     private static final Duration CHECKS = Duration.ofSeconds(1);
 
+    /** The dataserver has just used the file, so its directory is normally in memory. */
+    private static final Duration OPENING = Duration.ofSeconds(2);
+
+    private final IsolatedCalls openings = new IsolatedCalls("open-files", OPENING);
     private final int max;
     private final long idleNanos;
     private final Reminder reminder = new Reminder(this::closeIdle);
@@ -43,8 +48,13 @@ final class OpenFiles implements AutoCloseable {
         this.idleNanos = idle.toNanos();
     }
 
-    /** @throws IOException if there is no such file, or this process may not read it */
+    /** @throws IOException if there is no such file, this process may not read it, or its disk does not answer */
     StorageFile open(String path) throws IOException {
+        StorageFile known = ifOpen(path);
+        return known != null ? known : openings.call(() -> openNow(path));
+    }
+
+    private StorageFile openNow(String path) throws IOException {
         StorageFile known = ifOpen(path);
         if (known != null) {
             return known;
@@ -131,6 +141,8 @@ final class OpenFiles implements AutoCloseable {
             all = List.copyOf(open.values());
             open.clear();
         }
-        all.forEach(OpenFiles::close);
+        if (!all.isEmpty()) {
+            closeLater(all);
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** An open file of a {@link HardDisk}. */
 final class HardDiskFile implements StorageFile {
@@ -51,12 +52,18 @@ final class HardDiskFile implements StorageFile {
     }
 
     @Override
+    public void prepareCachedReads() {
+        readAhead.turnOff();
+    }
+
+    @Override
     public boolean readCached(ByteBuffer target, long position) throws IOException {
         requireOpen();
         long end = position + target.remaining();
         return target.isDirect()
                 && end <= inode.size
-                && readAhead.tryRead(floor(position), ceiling(end), ceiling(inode.size))
+                && IntStream.range(floor(position), ceiling(end))
+                        .allMatch(page -> pages.isCached(page) && pages.arrival(page) == null)
                 && read(target, position) >= 0;
     }
 

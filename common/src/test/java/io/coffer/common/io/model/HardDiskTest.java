@@ -45,8 +45,8 @@ final class HardDiskTest {
         assertThat(file.readCached(buffer.slice(0, PAGE), 11 * MIB)).isFalse();
         simulation.sleep(HardDiskModel.SEEK.multipliedBy(2));
         assertThat(file.readCached(buffer.slice(0, PAGE), 11 * MIB))
-                .as("the refused read has fetched the page")
-                .isTrue();
+                .as("the refused read has fetched nothing")
+                .isFalse();
     }
 
     @ParameterizedTest

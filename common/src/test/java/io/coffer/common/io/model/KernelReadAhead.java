@@ -1,7 +1,6 @@
 package io.coffer.common.io.model;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The read-ahead of one open file, which behaves like that of Linux. All numbers are pages. */
@@ -12,6 +11,7 @@ final class KernelReadAhead {
     private int size;
     private int mark = -1;
     private int previous = -1;
+    private boolean off;
 
     KernelReadAhead(FilePages file, int usualLimit) {
         this.file = file;
@@ -29,9 +29,9 @@ final class KernelReadAhead {
         previous = to - 1;
     }
 
-    /** Returns whether the pages are in the cache. Like RWF_NOWAIT in current kernels, it begins to read the missing ones. */
-    boolean tryRead(int from, int to, int filePages) {
-        return IntStream.range(from, to).allMatch(page -> request(page, to - page, filePages) == null);
+    /** Like POSIX_FADV_RANDOM: a miss fetches only the wanted pages, but the marks of other readers still work. */
+    void turnOff() {
+        off = true;
     }
 
     private @Nullable CompletableFuture<Void> request(int page, int wanted, int filePages) {
@@ -49,6 +49,10 @@ final class KernelReadAhead {
     }
 
     private void missed(int page, int wanted, int filePages) {
+        if (off) {
+            file.fetch(page, page + wanted, -1);
+            return;
+        }
         int limit = limit(wanted);
         if (page == 0 || wanted > limit || page == previous || page == previous + 1) {
             int rounded = Integer.highestOneBit(2 * wanted - 1);
