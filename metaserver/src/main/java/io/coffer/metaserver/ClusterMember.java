@@ -3,6 +3,7 @@ package io.coffer.metaserver;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.concurrent.ControlThreads;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
@@ -217,7 +218,7 @@ final class ClusterMember implements Closeable, Measured {
                 remote.watch()::current,
                 here,
                 hosts,
-                Thread::startVirtualThread,
+                ControlThreads.POOL,
                 parts.ticker());
         opened.add(parts.scheduler().start(reach.job()));
     }

@@ -52,8 +52,14 @@ public final class ClusterClock implements WallClock, InstantSource {
 
     /** @param clusterMillis the cluster's current time */
     public void learn(long clusterMillis) {
+        learn(clusterMillis, Duration.ZERO);
+    }
+
+    /** Takes a time that the cluster had at some moment within {@code maxAge}. A delay is no reason to change the offset. */
+    public void learn(long clusterMillis, Duration maxAge) {
         known = true;
-        long offset = clusterMillis - own.millis();
+        long least = clusterMillis - own.millis();
+        long offset = Math.clamp(offsetMillis, least, least + maxAge.toMillis());
         long wanted = Math.abs(offset) <= TOLERATED.toMillis() ? 0 : offset;
         boolean same = wanted == 0 ? offsetMillis == 0 : Math.abs(wanted - offsetMillis) <= TOLERATED.toMillis();
         if (same) {

@@ -26,6 +26,15 @@ final class ClusterClockTest {
     }
 
     @Test
+    void anAnswerThatWasDelayedChangesNothing() {
+        clock.learn(own.millis() - 6000, Duration.ofSeconds(6));
+        assertThat(clock.offsetMillis()).isZero();
+        clock.learn(own.millis() + HOUR);
+        clock.learn(own.millis() + HOUR - 6000, Duration.ofSeconds(6));
+        assertThat(clock.offsetMillis()).isEqualTo(HOUR);
+    }
+
+    @Test
     void whatTheNetworkAddsDoesNotMakeItJump() {
         clock.learn(own.millis() + 1999);
         assertThat(clock.offsetMillis()).isZero();

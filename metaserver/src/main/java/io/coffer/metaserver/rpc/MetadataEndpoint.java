@@ -1,5 +1,6 @@
 package io.coffer.metaserver.rpc;
 
+import io.coffer.common.concurrent.ControlThreads;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.metadata.remote.MetadataGrpcLimits;
 import io.coffer.common.net.EventLoops;
@@ -24,8 +25,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The port at which a metaserver serves. Every call runs on a virtual thread of its own, but for those that open, close and copy groups: they
- * keep their thread while RocksDB reads and writes.
+ * The port at which a metaserver serves. Every call runs on a virtual thread of its own, but for heartbeats, which must not wait for one, and
+ * for the calls that open, close and copy groups: they keep their thread while RocksDB reads and writes.
  */
 public final class MetadataEndpoint implements Closeable {
     private static final Set<String> ON_DISK = Set.of(GroupsGrpc.SERVICE_NAME, ImagesGrpc.SERVICE_NAME);
@@ -56,6 +57,9 @@ public final class MetadataEndpoint implements Closeable {
                         if (method.equals(MetadataGrpc.getExchangeMethod())
                                 || method.equals(GroupsGrpc.getReachMethod())) {
                             return Runnable::run;
+                        }
+                        if (method.equals(MetadataGrpc.getHeartbeatMethod())) {
+                            return ControlThreads.POOL;
                         }
                         return ON_DISK.contains(String.valueOf(method.getServiceName())) ? groupCalls : calls;
                     }

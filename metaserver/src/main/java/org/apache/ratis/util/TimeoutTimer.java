@@ -1,5 +1,6 @@
 package org.apache.ratis.util;
 
+import io.coffer.common.concurrent.ControlThreads;
 import io.coffer.common.concurrent.NamedThreads;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,6 @@ public final class TimeoutTimer implements TimeoutExecutor {
                 failures.accept(JavaUtils.cast(e));
             }
         };
-        timer.schedule(() -> Thread.startVirtualThread(guarded), timeout.getDuration(), timeout.getUnit());
+        timer.schedule(() -> ControlThreads.POOL.execute(guarded), timeout.getDuration(), timeout.getUnit());
     }
 }

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameDecoder;
 import io.coffer.common.chunk.wire.FrameEncoder;
 import io.coffer.common.chunk.wire.FrameType;
+import io.coffer.common.concurrent.ControlThreads;
 import io.coffer.common.net.EventLoops;
 import io.coffer.common.rpc.ChunkTls;
 import io.coffer.common.rpc.NodeConnection;
@@ -41,7 +42,7 @@ record PeerDialer(ChunkClient client, DataserverAddress peer) {
         var _ = welcomed.whenComplete((connection, failure) ->
                 outcome.accept(connection, failure == null ? "" : String.valueOf(failure.getMessage())));
         // Looking up a name blocks.
-        Thread.ofVirtual().name("chunk-connect").start(() -> connect(laneOf, welcomed));
+        ControlThreads.POOL.execute(() -> connect(laneOf, welcomed));
     }
 
     private void connect(long laneOf, CompletableFuture<PeerConnection> welcomed) {

@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.remote;
 
+import io.coffer.common.concurrent.ControlThreads;
 import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.time.Ticker;
 import io.coffer.proto.rpc.MetadataGrpc;
@@ -143,7 +144,7 @@ final class Endpoint {
         try {
             return new Connection(
                     withFixedWindow(connector.to(address))
-                            .executor(Thread::startVirtualThread)
+                            .executor(ControlThreads.POOL)
                             .maxInboundMessageSize(MetadataGrpcLimits.ANSWER_BYTES + MetadataGrpcLimits.ENVELOPE_BYTES)
                             .disableRetry()
                             .build(),

@@ -1,6 +1,8 @@
 package io.coffer.common.metadata.remote;
 
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.concurrent.ControlThreads;
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -37,7 +39,7 @@ public final class HeartbeatSender implements Closeable {
     private final ClusterClock clock;
     private final Consumer<String> removed;
     private final CountDownLatch answered = new CountDownLatch(1);
-    private final Thread thread = Thread.ofVirtual().name("heartbeats").unstarted(this::run);
+    private final Thread thread = Threads.PLATFORM.unstarted("heartbeats", this::run);
     private final List<HeartbeatSender> passengers = new CopyOnWriteArrayList<>();
 
     private volatile long answeredNanos = System.nanoTime();
@@ -109,11 +111,11 @@ public final class HeartbeatSender implements Closeable {
                     TimeReply reply = client.heartbeat(make(), List.copyOf(others.values()))
                             .get(2 * period, TimeUnit.MILLISECONDS);
                     awaitsTime = reply.clusterMillis() <= 0 && answered.getCount() > 0;
-                    learn(reply);
+                    learn(reply, began);
                     for (HeartbeatSender other : aboard) {
                         other.setCarried(reply.carried() && reply.clusterMillis() > 0);
                         if (reply.carried()) {
-                            other.learn(reply);
+                            other.learn(reply, began);
                         }
                     }
                 } catch (ExecutionException | TimeoutException | RuntimeException e) {
@@ -149,7 +151,7 @@ public final class HeartbeatSender implements Closeable {
         if (!client.watch().isConnected() || (making != null && !making.isDone())) {
             return Optional.empty();
         }
-        making = CompletableFuture.supplyAsync(this::make, Thread::startVirtualThread);
+        making = CompletableFuture.supplyAsync(this::make, ControlThreads.POOL);
         try {
             return Optional.of(making.get(MetadataClientLimits.PASSENGER_PATIENCE.toNanos(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException | TimeoutException e) {
@@ -161,12 +163,12 @@ public final class HeartbeatSender implements Closeable {
         return heartbeats.apply(clock.ownMillis());
     }
 
-    private void learn(TimeReply reply) {
+    private void learn(TimeReply reply, long askedNanos) {
         answeredNanos = System.nanoTime();
         client.watch().check(reply.mapRevision());
         // A leader that does not know the time yet sends none.
         if (reply.clusterMillis() > 0) {
-            clock.learn(reply.clusterMillis());
+            clock.learn(reply.clusterMillis(), Duration.ofNanos(System.nanoTime() - askedNanos));
             answered.countDown();
         }
     }

@@ -30,6 +30,9 @@ public final class Heartbeats {
     /** The median is recomputed after one heartbeat per this many live nodes. Sorting all clocks for every heartbeat would cost quadratic time. */
     private static final int NODES_PER_HEARTBEAT = 32;
 
+    private static final long JITTER_MILLIS = 500;
+    private static final Duration LONGEST_DELAY = Duration.ofSeconds(3);
+
     private final Ticker ticker;
     private final ClusterClock clock;
     private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
@@ -43,8 +46,19 @@ public final class Heartbeats {
     /** The number of heartbeats since the median was computed. */
     private int heartbeats;
 
-    /** @param offsetMillis the offset of the node's clock from this host's */
-    private record Heard(long atNanos, List<DiskStatus> disks, long offsetMillis) {}
+    /**
+     * @param offsetMillis the offset of the node's clock from this host's
+     * @param behindSinceNanos the time of the first of the latest heartbeats that all seemed to be behind that offset; null if the last one was not
+     */
+    private record Heard(long atNanos, List<DiskStatus> disks, long offsetMillis, @Nullable Long behindSinceNanos) {
+        /** A delayed heartbeat looks like a clock that is behind, so a lower offset counts only when it lasts. */
+        Heard after(Heard last) {
+            long since = last.behindSinceNanos == null ? atNanos : last.behindSinceNanos;
+            return offsetMillis < last.offsetMillis - JITTER_MILLIS && atNanos - since < LONGEST_DELAY.toNanos()
+                    ? new Heard(atNanos, disks, last.offsetMillis, since)
+                    : this;
+        }
+    }
 
     public Heartbeats(Ticker ticker, ClusterClock clock) {
         this.ticker = ticker;
@@ -56,7 +70,7 @@ public final class Heartbeats {
         long own = clock.ownMillis();
         // A node that is not in the map is dropped at the next poll. Until then, this limit bounds the memory.
         if (heard.size() < NodeLimits.NODES || heard.containsKey(heartbeat.node())) {
-            heard.put(heartbeat.node(), new Heard(ticker.nanos(), heartbeat.disks(), heartbeat.millis() - own));
+            heard.merge(heartbeat.node(), new Heard(ticker.nanos(), heartbeat.disks(), heartbeat.millis() - own, null), (last, now) -> now.after(last));
         }
         OptionalLong offset = offsetMillis();
         return offset.isPresent() ? own + offset.getAsLong() : UNKNOWN;

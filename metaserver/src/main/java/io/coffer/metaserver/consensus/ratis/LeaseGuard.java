@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus.ratis;
 
+import io.coffer.common.concurrent.ControlThreads;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -106,7 +107,7 @@ final class LeaseGuard {
                 .setServerRequest(request.getServerRequest().toBuilder().setReplyId(last.leader()))
                 .build();
         CountDownLatch deposed = new CountDownLatch(1);
-        Thread.startVirtualThread(() -> {
+        ControlThreads.POOL.execute(() -> {
             try {
                 RequestVoteReplyProto answer = server.getServerRpc().requestVote(forLeader);
                 if (answer.getServerReply().getReplyId().equals(last.leader()) && answer.getTerm() > last.term()) {

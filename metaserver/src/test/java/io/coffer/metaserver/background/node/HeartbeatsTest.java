@@ -76,6 +76,19 @@ final class HeartbeatsTest {
         assertThat(told(1, HOUR)).isEqualTo(30);
     }
 
+    @Test
+    void delayedHeartbeatsMoveNobodyButClocksThatStayBehindDo() {
+        lead(3);
+        clock.learn(time.millis());
+        IntStream.range(0, 3).forEach(node -> told(node, 0));
+        for (int second = 0; second < 3; second++) {
+            IntStream.range(0, 3).forEach(node -> assertThat(told(node, -6000)).isZero());
+            time.advance(Duration.ofSeconds(1));
+        }
+        told(0, -6000);
+        assertThat(told(1, -6000)).isEqualTo(-6000);
+    }
+
     /** Not with each heartbeat, as that would take the square of the nodes. */
     @Test
     void aLargeClusterFollowsItsClocksSoon() {
