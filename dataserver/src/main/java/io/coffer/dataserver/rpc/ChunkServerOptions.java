@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * Limits the chunk server's concurrent work.
  *
  * @param windowBytes the bytes of one write that may be in flight to its disk
- * @param writeBytes windows of all writes together; more writes are refused
+ * @param writeBytes windows of all writes together; further long writes wait, and short ones are refused
  * @param readBytes read from disks and not yet taken by the network, of all connections together
  * @param readBytesPerConnection one connection's limit within {@code readBytes}
  * @param maxConnections that are open

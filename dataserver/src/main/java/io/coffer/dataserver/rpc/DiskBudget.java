@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * of 1/(<i>n</i> + 1) stays free. Thread-safe; never blocks.
  */
 final class DiskBudget {
+    private static final int RESERVED_PART = 4;
+
     private final long max;
     private final BooleanSupplier severalDisks;
 
@@ -33,6 +35,11 @@ final class DiskBudget {
         }
         add(disk, amount);
         return true;
+    }
+
+    /** The same, unless less than a quarter of the whole would remain. A first taker always succeeds. */
+    synchronized boolean tryTakeLeavingReserve(@Nullable DiskId disk, long amount) {
+        return (used == 0 || max - used - amount >= max / RESERVED_PART) && tryTake(disk, amount);
     }
 
     /** Takes the amount from both budgets or from none. Budgets that are taken together are always named in the same order. */

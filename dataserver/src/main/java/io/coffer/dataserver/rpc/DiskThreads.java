@@ -93,6 +93,12 @@ final class DiskThreads implements AutoCloseable {
         elsewhere.memoryFreed();
     }
 
+    /** Memory of writes was given back. */
+    void windowFreed() {
+        writing.values().forEach(DiskQueue::memoryFreed);
+        elsewhere.memoryFreed();
+    }
+
     /** Gives the running tasks a few seconds to end. */
     @Override
     public void close() {

@@ -6,7 +6,6 @@ import io.coffer.common.chunk.wire.Lane;
 import io.coffer.dataserver.chunk.LocalChunkWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Moves the bytes of one write from its lane to its disk. Used by one thread of that disk at a time. */
 final class LaneIntake {
@@ -15,20 +14,15 @@ final class LaneIntake {
 
     private final Lane lane;
     private final long length;
-    private final AtomicLong received = new AtomicLong();
+    private long received;
 
     LaneIntake(Lane lane, long length) {
         this.lane = lane;
         this.length = length;
     }
 
-    /** Any thread may ask. */
-    long received() {
-        return received.get();
-    }
-
     boolean isComplete() {
-        return received() == length;
+        return received == length;
     }
 
     /** Moves one piece, or as much of it as has arrived. Returns whether further bytes may be there. */
@@ -39,7 +33,7 @@ final class LaneIntake {
             writer.filled(room.position());
             return !room.hasRemaining();
         }
-        try (HeldBuffer held = new HeldBuffer((int) Math.min(FrameType.MAX_BODY_BYTES, length - received()))) {
+        try (HeldBuffer held = new HeldBuffer((int) Math.min(FrameType.MAX_BODY_BYTES, length - received))) {
             ByteBuffer piece = held.get();
             read(piece);
             if (piece.position() > 0) {
@@ -51,11 +45,11 @@ final class LaneIntake {
 
     private void read(ByteBuffer empty) throws IOException {
         lane.read(empty);
-        received.addAndGet(empty.position());
+        received += empty.position();
     }
 
     void whenMoreArrives(Runnable task) {
-        var _ = lane.readable((int) Math.min(WAKE_BYTES, length - received())).thenRun(task);
+        var _ = lane.readable((int) Math.min(WAKE_BYTES, length - received)).thenRun(task);
     }
 
     /** Only for a cancelled write. After a failure the caller closes the lane, so that it learns the cause first. */

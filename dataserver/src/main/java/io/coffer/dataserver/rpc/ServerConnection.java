@@ -359,14 +359,13 @@ final class ServerConnection implements FrameReceiver {
         if (lane == null && create.getLane() != 0 || !admits(stream, disk, WRITE)) {
             return;
         }
-        int window = service.options().windowBytes();
-        long reserved = Math.min(window, descriptor.length());
-        if (!service.writing().tryTake(disk, reserved)) {
+        WriteWindow window = new WriteWindow(service, disk, lane == null ? descriptor.length() : 0);
+        if (!window.tryOpen() && descriptor.length() <= ChunkTransport.MAX_SMALL_BYTES) {
             discount(disk);
             refuse(stream, ChunkError.OVERLOADED, "too many chunks are being written");
             return;
         }
-        WriteStream write = new WriteStream(this, stream, create, descriptor, lane, reserved);
+        WriteStream write = new WriteStream(this, stream, create, descriptor, lane, window);
         add(write);
         reminder.within(paceInterval);
         if (write.begin()) {

@@ -20,10 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves one write. Steps arrive on the event loop, which performs those that need only memory. The others run in order on one disk
  * thread at a time, and an idle stream holds no thread. The bytes come in frames, or that thread takes them from a lane.
- * The stream's reserved window is released when it has ended and holds no more bytes.
- *
- * <p>A slow write releases its window early, and then acquires memory for each piece as it arrives. Otherwise a few hundred slow S3
- * clients would hold all windows without using them.
+ * A write in frames is opened when it has its {@link WriteWindow}, for which it waits in the disk's queue.
  */
 final class WriteStream extends ServerStream implements DiskQueue.Task {
     private static final int CREDITS_PER_WINDOW = 4;
@@ -31,6 +28,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     private final ChunkDescriptor descriptor;
     private final int timeoutMillis;
     private final int window;
+    private final WriteWindow memory;
     private final DiskQueue queue;
     private final @Nullable LaneIntake intake;
 
@@ -43,7 +41,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     /** The total number of bytes that the caller may send. */
     private final AtomicLong allowed;
 
-    /** Guarded by this, as are the next six. */
+    /** Guarded by this, as are the next four. */
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
 
     /** Whether it is in the disk's queue, or on one of its threads. */
@@ -54,12 +52,6 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
 
     private boolean over;
     private boolean commitArrived;
-
-    /** The bytes that it holds of the server's budget for writes. */
-    private long reserved;
-
-    /** Whether it has given its window back. */
-    private boolean slow;
 
     /** The fields from here on belong to the thread that runs the steps, and to the holder of the lock while none is scheduled. */
     private @Nullable LocalChunkWriter writer;
@@ -88,7 +80,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
 
     /**
      * @param descriptor the chunk that {@code create} describes
-     * @param reserved its share of the server's write budget, which is released at the end
+     * @param memory is closed at the end
      */
     WriteStream(
             ServerConnection connection,
@@ -96,13 +88,13 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
             ChunkMessages.Create create,
             ChunkDescriptor descriptor,
             @Nullable Lane lane,
-            long reserved) {
+            WriteWindow memory) {
         super(connection, id, descriptor.address().disk(), create.getRequest(), span("write chunk", create.getTrace()));
         this.descriptor = descriptor;
         this.timeoutMillis = create.getTimeoutMillis();
         this.window = connection.service().options().windowBytes();
         this.intake = lane == null ? null : new LaneIntake(lane, descriptor.length());
-        this.reserved = reserved;
+        this.memory = memory;
         this.allowed = new AtomicLong(lane == null ? window : 0);
         this.queue = connection.service().threads().writing(descriptor.address().disk());
     }
@@ -110,7 +102,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     /** Returns whether the chunk was opened at once. The caller must then call {@link #confirmOpened} soon. */
     synchronized boolean begin() {
         try (Work.Scope scope = work.enter()) {
-            writer = connection.service().store().tryCreate(descriptor);
+            writer = memory.isAwaited() ? null : connection.service().store().tryCreate(descriptor);
         } catch (ChunkException | RuntimeException e) {
             abort(e);
             return false;
@@ -145,35 +137,11 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
 
     /** Gives the window back if the write waits for its caller, and has used little of it since the last call. On the event loop. */
     synchronized void checkPace() {
-        long now = intake == null ? received : intake.received();
-        boolean little = receivedAtCheck >= 0 && now - receivedAtCheck < window / CREDITS_PER_WINDOW;
-        receivedAtCheck = now;
-        if (little && !slow && !scheduled && !commitArrived) {
-            slow = true;
-            releaseAll();
+        boolean little = receivedAtCheck >= 0 && received - receivedAtCheck < window / CREDITS_PER_WINDOW;
+        receivedAtCheck = memory.isAwaited() ? -1 : received;
+        if (little && !scheduled && !commitArrived) {
+            memory.giveBack();
         }
-    }
-
-    private synchronized boolean tryReservePiece(int bytes) {
-        if (slow && !over) {
-            if (!connection.service().writing().tryTake(disk, bytes)) {
-                return false;
-            }
-            reserved += bytes;
-        }
-        return true;
-    }
-
-    private synchronized void releasePiece(int bytes) {
-        if (slow && !over) {
-            reserved -= bytes;
-            connection.service().writing().giveBack(disk, bytes);
-        }
-    }
-
-    private synchronized void releaseAll() {
-        connection.service().writing().giveBack(disk, reserved);
-        reserved = 0;
     }
 
     /** @param piece the caller's */
@@ -181,7 +149,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         if (tryWriteAtOnce(piece)) {
             return;
         }
-        if (!tryReservePiece(piece.readableBytes())) {
+        if (!memory.tryTakePiece(piece.readableBytes())) {
             enqueue(new Step.Overloaded());
             return;
         }
@@ -274,14 +242,15 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         return true;
     }
 
+    /** A write that waits for its window must not hold back those that have theirs. */
     @Override
     public Object caller() {
-        return connection;
+        return this;
     }
 
     @Override
     public boolean tryBegin() {
-        return true;
+        return !memory.isAwaited() || memory.tryOpen();
     }
 
     @Override
@@ -330,7 +299,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
             case Step.Write(ByteBuf bytes) -> {
                 try {
                     write(bytes);
-                    releasePiece(bytes.readableBytes());
+                    memory.giveBackPiece(bytes.readableBytes());
                 } finally {
                     bytes.release();
                 }
@@ -447,7 +416,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
                 bytes.release();
             }
         }
-        releaseAll();
+        memory.close();
         connection.ended(this);
     }
 }

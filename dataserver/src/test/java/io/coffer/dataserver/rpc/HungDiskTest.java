@@ -170,7 +170,8 @@ class HungDiskTest {
             await().until(() -> !errors.isEmpty());
             write(chunks, healthy, 100);
             requireHealthyReads(chunks);
-            assertThat(errors).contains(ChunkError.OVERLOADED);
+            assertThat(wire.server.metrics().value("coffer.chunks.write.budget.used.bytes"))
+                    .isLessThanOrEqualTo(options.writeBytes() / 2);
 
             interruptCallers();
             await().until(() -> wire.server.metrics().value("coffer.chunks.streams") <= options.threadsPerDisk());

@@ -343,7 +343,7 @@ class RemoteFaultTest {
                     .times(1);
             assertThat(failureOf(() -> slow.write(ByteBuffer.wrap(bytes)))).isEqualTo(ChunkError.UNAVAILABLE);
             assertThat(wire.server.metrics().value("coffer.chunks.write.budget.used.bytes"))
-                    .isEqualTo(window);
+                    .isEqualTo(lanes() == 0 ? window : 0);
 
             assertThat(read(chunks, store.address(1), 200_000)).isEqualTo(OpenStore.bytes(1, 200_000));
             fast.countDown();
@@ -375,24 +375,32 @@ class RemoteFaultTest {
     }
 
     @Test
-    void aFullServerRefusesAndHoldsNoMoreThanItMay() throws Exception {
+    @Tag(Suite.CI)
+    void aFullServerLetsLongWritesWaitAndHoldsNoMoreThanItMay() throws Exception {
         int window = 128 << 10;
+        byte[] bytes = OpenStore.bytes(1, 500_000);
         ChunkServerOptions options = new ChunkServerOptions(
-                window, 3L * window, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofHours(1), 256, _ -> false);
-        try (Wire wire = connect(Wire.IMPATIENT, options)) {
+                window, 4L * window, 4 << 20, 1 << 20, 10, 100, 100, 2, Duration.ofHours(1), 256, _ -> false);
+        try (Wire wire = connect(ChunkClientOptions.DEFAULT, options)) {
             ChunkStore chunks = wire.chunks();
             List<ChunkWriter> writers = new ArrayList<>();
-            for (int i = 0; i < 3; i++) {
-                ChunkWriter writer = chunks.create(OpenStore.descriptor(store.address(i), 500_000));
-                OpenStore.await(writer.opened());
-                writers.add(writer);
+            for (int i = 0; i < 20; i++) {
+                writers.add(chunks.create(OpenStore.descriptor(store.address(i), bytes.length)));
             }
-            ChunkWriter refused = chunks.create(OpenStore.descriptor(store.address(9), 500_000));
-            assertThat(failureOf(() -> OpenStore.await(refused.opened()))).isEqualTo(ChunkError.OVERLOADED);
-            assertThat(failureOf(() -> refused.write(ByteBuffer.allocate(10)))).isEqualTo(ChunkError.OVERLOADED);
-            writers.forEach(ChunkWriter::close);
+            OpenStore.await(writers.get(2).opened());
+            put(chunks, store.address(30), OpenStore.bytes(1, 1000));
+            assertThat(wire.server.metrics().value("coffer.chunks.write.budget.used.bytes"))
+                    .isLessThanOrEqualTo(3L * window);
+
+            writers.removeLast().close();
+            for (ChunkWriter writer : writers) {
+                try (writer) {
+                    writer.write(ByteBuffer.wrap(bytes));
+                    OpenStore.await(writer.commit(OpenStore.checksums(bytes)));
+                }
+            }
+            assertThat(read(chunks, store.address(18), bytes.length)).isEqualTo(bytes);
             wire.awaitNothingHeld();
-            put(chunks, store.address(10), OpenStore.bytes(1, 500_000));
         }
     }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a chunk to another node. The caller's thread sends the bytes on a lane if the write has one, and otherwise queues frames within the peer's
- * credit. The last frames are held until the commit, so that a short chunk needs one flush.
+ * credit. A long chunk gets its first credit when the peer has opened it, so a peer without memory makes it wait. The last frames are held until the commit, so that a short chunk needs one flush.
  */
 final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
     /** Shorter pieces are collected, because each write to a lane is a system call. */
@@ -66,7 +66,11 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
         this.options = options;
         this.length = length;
         this.tag = tag;
-        this.credit = new AtomicLong(connection.window());
+        this.credit = new AtomicLong(awaitsOpening() ? 0 : connection.window());
+    }
+
+    private boolean awaitsOpening() {
+        return lease == null && length > ChunkTransport.MAX_SMALL_BYTES;
     }
 
     void create(ChunkDescriptor descriptor) throws ChunkException {
@@ -83,7 +87,7 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
                                 .setRequest(tag.request())
                                 .setTrace(tag.trace())
                                 .build()),
-                false);
+                awaitsOpening());
     }
 
     @Override
@@ -250,7 +254,12 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
     boolean frame(FrameType type, ByteBuffer head, int bodyBytes)
             throws ProtocolException, InvalidProtocolBufferException {
         switch (type) {
-            case OPENED -> opened.complete(null);
+            case OPENED -> {
+                if (awaitsOpening() && !opened.isDone()) {
+                    grant(connection.window());
+                }
+                opened.complete(null);
+            }
             case CREDIT -> grant(ChunkMessages.Credit.parseFrom(head).getBytes());
             case ANSWER -> {
                 if (lease != null) {
