@@ -45,9 +45,18 @@ final class CommitTally {
                 timeout);
     }
 
+    /** The slots whose commits are still on their way. */
+    synchronized IntStream pending() {
+        return ((BitSet) pending.clone()).stream();
+    }
+
     /** If the commits of a quorum have succeeded, gives the others {@code grace} to answer. */
     void awaitRest(Predicate<IntPredicate> quorum, Duration grace) throws InterruptedException {
         awaitWhile(() -> !pending.isEmpty() && quorum.test(succeeded::get), grace);
+    }
+
+    void awaitAll(Duration timeout) throws InterruptedException {
+        awaitWhile(() -> !pending.isEmpty(), timeout);
     }
 
     private void awaitWhile(BooleanSupplier goesOn, Duration timeout) throws InterruptedException {

@@ -53,6 +53,10 @@ public final class ExtentReader {
 
     /** @param runs if not null, they {@linkplain ExtentRuns#bring bring} bytes of the range */
     public PooledBuffer read(ExtentRange range, @Nullable ExtentRuns runs) throws ChunkException, RequestException {
+        return read(range, runs, List.of());
+    }
+
+    private PooledBuffer read(ExtentRange range, @Nullable ExtentRuns runs, List<Integer> missed) throws ChunkException, RequestException {
         if (range.of().volume().isTier()) {
             return readRemote(range);
         }
@@ -69,7 +73,7 @@ public final class ExtentReader {
             try {
                 return read(
                         inVolume(volume, range),
-                        order(map, volume, slice, turn(volume, range)),
+                        without(missed, order(map, volume, slice, turn(volume, range))),
                         slice.lengthOnDisks(),
                         runs);
             } catch (ChunkException e) {
@@ -304,11 +308,20 @@ public final class ExtentReader {
                 map, volume.forReading(slice.extent()), places.health()::avoidReads, places.location(), turn);
     }
 
+    private static List<ReadOrder.Copy> without(List<Integer> members, List<ReadOrder.Copy> order) {
+        return members.isEmpty() ? order : order.stream().filter(copy -> !members.contains(copy.index())).toList();
+    }
+
     /** Shows all bytes of an extent as they are stored, piece by piece. */
     void readAll(ExtentSlice extent, Pieces pieces) throws ChunkException, RequestException {
+        readAll(extent, List.of(), pieces);
+    }
+
+    /** The same for a write that some members have missed. The map does not say so, and their lack of the chunk would be reported as a loss. */
+    void readAll(ExtentSlice extent, List<Integer> missed, Pieces pieces) throws ChunkException, RequestException {
         for (long offset = 0; offset < extent.extentLength(); offset += BufferPool.DEFAULT_DATA_BYTES) {
             int length = (int) Math.min(BufferPool.DEFAULT_DATA_BYTES, extent.extentLength() - offset);
-            try (PooledBuffer piece = read(new ExtentRange(extent.stored(), offset, length))) {
+            try (PooledBuffer piece = read(new ExtentRange(extent.stored(), offset, length), null, missed)) {
                 pieces.accept(piece.buffer());
             }
         }

@@ -11,6 +11,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.gateway.store.placement.VolumePlacement;
 import java.nio.ByteBuffer;
@@ -34,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one extent to all members of a volume in parallel, replicated or erasure-coded, and drops members that fail. A replicated
+ * Writes one extent to all members of a volume in parallel, replicated or erasure-coded. It waits for busy members, and drops those that fail or hang. A replicated
  * write continues while it has a write quorum. A coded write continues while it stays readable, because the caller can then read it
  * and write it elsewhere, but it succeeds only with a write quorum.
  *
@@ -58,6 +59,9 @@ final class ExtentWriter implements AutoCloseable {
 
     /** How long the members get to say whether they take a chunk, before the extent can no longer go elsewhere. */
     private static final Duration OPENING_WAIT = Duration.ofMillis(500);
+
+    /** A write that takes so long has waited for its member. */
+    private static final Duration BLOCKED = Duration.ofMillis(5);
 
     private final Volume volume;
     private final ExtentId extent;
@@ -90,7 +94,11 @@ final class ExtentWriter implements AutoCloseable {
     /** The commits that succeeded within their lease. */
     private final AtomicInteger promptCommits = new AtomicInteger();
 
+    private long appendNanos;
     private long commitNanos;
+
+    /** Whether it counts among the extents that are being written. */
+    private boolean underWay = true;
 
     private @Nullable CommitTally tally;
     private @Nullable ChunkException firstFailure;
@@ -122,6 +130,7 @@ final class ExtentWriter implements AutoCloseable {
             commits.add(null);
             openings.add(null);
         }
+        patience.extentBegins();
     }
 
     /**
@@ -246,7 +255,7 @@ final class ExtentWriter implements AutoCloseable {
     }
 
     private void appendCell(int index, ByteBuffer bytes) {
-        if (append(index, bytes) && writers.get(index) != null && isDispensable(index)) {
+        if (append(index, bytes) && writers.get(index) != null && isDispensable(index) && busyNanos(index) == 0) {
             fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
         }
     }
@@ -256,11 +265,20 @@ final class ExtentWriter implements AutoCloseable {
                 && canCatchUp(volume.members().get(index).location());
     }
 
+    /** A disk that the cluster has found slow makes progress too, but would set the pace of all writes. */
+    private long busyNanos(int index) {
+        DiskId disk = volume.members().get(index).disk();
+        return map.isSlow(disk) ? 0 : patience.busyNanos(disk);
+    }
+
     /** The time for which a member may take no bytes. It is short only while the extent would count without the member. */
     private Duration stallLimit(int index) {
-        return isDispensable(index) && volume.scheme().isWriteQuorum(slot -> slot != index && isAlive(slot))
-                ? Duration.ofNanos(Math.max(GRACE.toNanos(), laggards.allowedNanos(index)))
-                : COMMIT_TIMEOUT;
+        if (!isDispensable(index) || !volume.scheme().isWriteQuorum(slot -> slot != index && isAlive(slot))) {
+            return COMMIT_TIMEOUT;
+        }
+        long busy = busyNanos(index);
+        long least = Math.max(GRACE.toNanos(), laggards.allowedNanos(index));
+        return Duration.ofNanos(busy == 0 ? least : Math.max(least, System.nanoTime() - appendNanos + busy));
     }
 
     /** Returns whether the member has become a laggard. */
@@ -269,13 +287,18 @@ final class ExtentWriter implements AutoCloseable {
         if (writer == null) {
             return false;
         }
-        long begun = System.nanoTime();
+        int length = bytes.remaining();
+        appendNanos = System.nanoTime();
         try {
             writer.write(bytes);
         } catch (ChunkException e) {
             fail(index, e);
         }
-        return laggards.waited(index, System.nanoTime() - begun);
+        long waited = System.nanoTime() - appendNanos;
+        if (waited > BLOCKED.toNanos() && isAlive(index)) {
+            patience.progressed(volume.members().get(index).disk());
+        }
+        return laggards.waited(index, waited, length);
     }
 
     /** Asks every member to make its chunk durable; {@link #await} waits for it. */
@@ -296,6 +319,9 @@ final class ExtentWriter implements AutoCloseable {
                         .result());
                 commits.set(index, commit);
                 commit.whenComplete((done, failure) -> {
+                    if (failure == null) {
+                        patience.progressed(volume.members().get(slot).disk());
+                    }
                     if (failure == null && isWithinLease()) {
                         promptCommits.incrementAndGet();
                     }
@@ -317,7 +343,7 @@ final class ExtentWriter implements AutoCloseable {
         return promptCommits.get() < writers.size() && !isWithinLease();
     }
 
-    /** Waits until every member answered, but not long for the last when the write quorum has. Throws if the extent does not count. */
+    /** Waits until every member answered, but when the write quorum has, long only for busy ones. Throws if the extent does not count. */
     void await() throws ChunkException {
         CommitTally counting = tally;
         if (counting == null) {
@@ -330,9 +356,12 @@ final class ExtentWriter implements AutoCloseable {
             } else {
                 awaitCode(counting);
             }
+            awaitBusy(counting);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
+        } finally {
+            end();
         }
         for (int index = 0; index < commits.size(); index++) {
             CompletableFuture<Void> commit = commits.get(index);
@@ -352,6 +381,24 @@ final class ExtentWriter implements AutoCloseable {
         counting.awaitRest(
                 volume.scheme()::isWriteQuorum,
                 patience.forCommit(Math.clamp(twice, CODED_GRACE.toNanos(), GRACE.toNanos())));
+    }
+
+    private void awaitBusy(CommitTally counting) throws InterruptedException {
+        while (true) {
+            long busy = counting.pending().mapToLong(this::busyNanos).max().orElse(0);
+            long left = Math.min(busy, COMMIT_TIMEOUT.toNanos() - (System.nanoTime() - commitNanos));
+            if (left <= 0) {
+                return;
+            }
+            counting.awaitAll(Duration.ofNanos(left));
+        }
+    }
+
+    private void end() {
+        if (underWay) {
+            underWay = false;
+            patience.extentEnds();
+        }
     }
 
     /** Whether the extent counts with the members that are left. */
@@ -461,6 +508,7 @@ final class ExtentWriter implements AutoCloseable {
 
     @Override
     public void close() {
+        end();
         if (encoder != null) {
             encoder.close();
         }

@@ -153,7 +153,7 @@ public final class PlacedExtent implements AutoCloseable {
                 if (bytes != null) {
                     writer.write(bytes.buffer().duplicate().flip());
                 } else if (source != null) {
-                    reader.readAll(slice(source, length), writer::write);
+                    reader.readAll(slice(source, length), source.missed(), writer::write);
                 }
                 if (!isWorthMoving()) {
                     return;

@@ -360,6 +360,46 @@ class CodedDataTest extends ObjectDataFixture {
     }
 
     @Test
+    void aMemberThatMissedAWriteIsNotAskedWhenItIsReadBack() throws Exception {
+        byte[] bytes = bytes(2 * ROW);
+        fail(Fault.COMMIT_HANGS, 0, 1);
+        write(bytes);
+
+        assertThat(repairs).isEmpty();
+    }
+
+    @Test
+    void inABurstAMemberThatIsLateButMakesProgressIsWaitedFor() throws Exception {
+        byte[] bytes = bytes(2 * ROW);
+        write(bytes);
+        writeAtOnce(8, bytes, () -> fail(Fault.COMMITS_LATE, 5));
+
+        assertThat(store.chunksOn(members.get(5).disk())).isEqualTo(9);
+        assertThat(maps.refresh().volumes().get(CODED_VOLUME).members()).allMatch(Member::isCurrent);
+    }
+
+    @Test
+    void inABurstAMemberThatMakesNoProgressIsLeftBehind() throws Exception {
+        byte[] bytes = bytes(2 * ROW);
+        write(bytes);
+        time.advance(Duration.ofSeconds(10));
+        writeAtOnce(8, bytes, () -> fail(Fault.COMMIT_HANGS, 5));
+
+        assertThat(maps.refresh().volumes().get(CODED_VOLUME).members().get(5).isCurrent()).isFalse();
+    }
+
+    /** Each write begins in the middle of the one before, and the event happens in the middle of the last. */
+    private void writeAtOnce(int writes, byte[] bytes, Runnable event) {
+        Runnable inner = writes == 1 ? event : () -> writeAtOnce(writes - 1, bytes, event);
+        try {
+            write(disturbed(bytes, ROW + CELL, inner), null);
+            store.faults.replaceAll((_, faults) -> faults.contains(Fault.COMMIT_HANGS) ? Set.of(Fault.COMMIT) : Set.of());
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
     void aStalledMemberIsAwaitedOnlyIfTheQuorumNeedsIt() throws Exception {
         List<Duration> limits = new ArrayList<>();
         Runnable note =

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,9 @@ final class MemoryChunkStore implements ChunkStore {
         UNAVAILABLE,
         READ_HANGS,
         /** A commit is never answered, and a deletion must not be asked of it. */
-        COMMIT_HANGS
+        COMMIT_HANGS,
+        /** A commit is answered after a second. */
+        COMMITS_LATE
     }
 
     @FunctionalInterface
@@ -228,7 +231,9 @@ final class MemoryChunkStore implements ChunkStore {
                 if (!faults.getOrDefault(address.disk(), Set.of()).contains(Fault.LOSES_COMMITS)) {
                     chunks.put(place(address), bytes.toByteArray());
                 }
-                return CompletableFuture.completedFuture(null);
+                return faults.getOrDefault(address.disk(), Set.of()).contains(Fault.COMMITS_LATE)
+                        ? CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS))
+                        : CompletableFuture.completedFuture(null);
             }
 
             @Override
