@@ -10,6 +10,8 @@ public final class RequestBodyException extends IOException {
         INCOMPLETE,
         /** No byte arrived for the idle limit, or fewer than the least rate. */
         TIMEOUT,
+        /** The client has closed its side, so the rest came at once, and there was no memory for it. */
+        OVERLOADED,
         /** Transfer coding that isn't. */
         MALFORMED
     }

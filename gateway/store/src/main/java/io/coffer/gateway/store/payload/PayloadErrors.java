@@ -22,6 +22,7 @@ final class PayloadErrors {
         return switch (e.reason()) {
             case INCOMPLETE -> wrongLength();
             case TIMEOUT -> new RequestException(RequestError.REQUEST_TIMEOUT);
+            case OVERLOADED -> new RequestException(RequestError.SLOW_DOWN);
             case MALFORMED ->
                 new RequestException(
                         RequestError.INVALID_REQUEST, "The transfer coding of the request body is malformed.");

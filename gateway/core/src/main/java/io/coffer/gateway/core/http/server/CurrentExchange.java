@@ -58,29 +58,27 @@ final class CurrentExchange {
         return due;
     }
 
-    /** Passes the next bytes of the body to its reader. Returns false if there is no memory for them, so that the connection must end. */
-    boolean receiveBody(ByteBuf in, InboundBudget budget, ByteBufAllocator allocator) {
+    /** Passes the next bytes of the body to its reader. */
+    void receiveBody(ByteBuf in, ByteBufAllocator allocator) {
         try {
             ByteBuf bytes = framing.next(in);
             if (bytes != null) {
                 bodySeen = true;
-                if (budget.exhausted() && !body().mayReceive()) {
-                    bytes.release();
-                    return false;
-                }
                 body().offer(compact(bytes, allocator));
             }
             if (framing.ended()) {
-                budget.bodyEnds();
                 body().end(framing.trailers());
             }
         } catch (HttpFaultException e) {
-            // The handler answers the failure. No later input can be trusted, so the body drops it.
-            in.skipBytes(in.readableBytes());
-            endConnection();
-            body().fail(RequestBodyException.Reason.MALFORMED);
+            dropBody(in, RequestBodyException.Reason.MALFORMED);
         }
-        return true;
+    }
+
+    /** The handler answers the failure. No later input can be trusted, so the body drops it. */
+    void dropBody(ByteBuf in, RequestBodyException.Reason reason) {
+        in.skipBytes(in.readableBytes());
+        endConnection();
+        body().fail(reason);
     }
 
     private static ByteBuf compact(ByteBuf bytes, ByteBufAllocator allocator) {

@@ -59,6 +59,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     private Phase phase = Phase.HEAD;
     private boolean inputClosed;
 
+    /** Whether reading has been off since before the current read. Netty reads all the same after a client has closed its side. */
+    private boolean unasked;
+
     /** The bytes received after the current request. */
     private @Nullable ByteBuf pending;
 
@@ -118,6 +121,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     public void handlerAdded(ChannelHandlerContext ctx) {
         channelContext = ctx;
         channelOutput = new ConnectionOutput(ctx, context);
+        ctx.channel().config().setRecvByteBufAllocator(new ReadSizer(this::allowance));
         deadline.awaitHead();
         if (connections.add(this)) {
             drain();
@@ -218,6 +222,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         steerReading();
+        unasked = !ctx.channel().config().isAutoRead();
+    }
+
+    private int allowance() {
+        CurrentExchange open = current;
+        return open == null ? context.budget().starting.allowance() : open.body().allowance();
     }
 
     @Override
@@ -305,6 +315,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
             case DRAIN, LINGER -> true;
             case CLOSED -> false;
         };
+        unasked &= !read;
         var config = netty().channel().config();
         if (config.isAutoRead() != read) {
             config.setAutoRead(read);
@@ -336,8 +347,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         context.counters().started.increment();
         if (next.framing().ended()) {
             body.end(Headers.EMPTY);
-        } else {
-            context.budget().bodyBegins();
         }
     }
 
@@ -358,9 +367,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     }
 
     private void receiveBody(CurrentExchange open, ByteBuf in) {
-        if (!open.receiveBody(in, context.budget(), netty().alloc())) {
-            LOG.warn("no memory for data from {}", netty().channel().remoteAddress());
-            abort();
+        if (unasked && context.budget().exhausted()) {
+            open.dropBody(in, RequestBodyException.Reason.OVERLOADED);
+        } else {
+            open.receiveBody(in, netty().alloc());
         }
     }
 
@@ -433,9 +443,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         current = null;
         idleSinceNanos = System.nanoTime();
         context.counters().requests.decrementAndGet();
-        if (!ended.framing().ended()) {
-            context.budget().bodyEnds();
-        }
         if (phase == Phase.CLOSED) {
             connections.remove(this); // not before its handler is done, so that a shutdown waits for both
             return;

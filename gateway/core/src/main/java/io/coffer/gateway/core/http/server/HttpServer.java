@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class HttpServer implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
 
-    private static final int BACKLOG = 1024;
+    private static final int BACKLOG = 4096;
 
     /** Past the upper mark of answers that wait, no further request is taken from that connection. */
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(32 * 1024, 64 * 1024);
@@ -236,7 +236,6 @@ public final class HttpServer implements AutoCloseable, Measured {
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childOption(ChannelOption.ALLOCATOR, allocator)
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new ReadSizer(context.budget()))
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
                 .childHandler(new ChannelInitializer<>() {
                     @Override

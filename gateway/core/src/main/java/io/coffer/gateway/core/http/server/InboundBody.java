@@ -45,6 +45,7 @@ final class InboundBody implements RequestBody, BodyTransfer {
     // Guarded by the lock.
     private final ArrayDeque<ByteBuf> queue = new ArrayDeque<>(4);
     private int held;
+    private boolean arriving;
     private boolean paused;
     private boolean ended;
     private boolean closed;
@@ -56,6 +57,9 @@ final class InboundBody implements RequestBody, BodyTransfer {
 
     /** How far the client is behind the brisk rate. It is kept between bounds, so that only the last seconds count. */
     private long lagNanos;
+
+    /** The part of the budget in which the body counts. Written under the lock. */
+    private volatile InboundBudget.Part part;
 
     /** Whether the handler waits for bytes. Written under the lock. */
     private volatile boolean awaited;
@@ -71,6 +75,35 @@ final class InboundBody implements RequestBody, BodyTransfer {
         this.asked = !expectContinue;
         this.limits = limits;
         this.budget = budget;
+        this.part = budget.starting;
+        this.arriving = length != 0;
+        if (arriving) {
+            part.bodyBegins();
+        }
+    }
+
+    /** The most bytes that it may hold now. */
+    int allowance() {
+        return part.allowance();
+    }
+
+    /** Gives up its share of the budget. With the lock held. */
+    private void stopArriving() {
+        if (arriving) {
+            arriving = false;
+            part.bodyEnds();
+        }
+    }
+
+    /** Moves to the part of the budget for flowing bodies. With the lock held. */
+    private void flow() {
+        if (arriving && part != budget.flowing) {
+            part.bodyEnds();
+            part.giveBack(held);
+            part = budget.flowing;
+            part.bodyBegins();
+            part.take(held);
+        }
     }
 
     /** Takes the buffer; drops it behind a failure. Called by the event loop. */
@@ -80,7 +113,7 @@ final class InboundBody implements RequestBody, BodyTransfer {
             if (!closed && failure == null) {
                 int capacity = bytes.readableBytes();
                 held += capacity;
-                budget.take(capacity);
+                part.take(capacity);
                 queue.add(bytes);
                 changed.signal();
                 return;
@@ -95,6 +128,7 @@ final class InboundBody implements RequestBody, BodyTransfer {
     void end(Headers trailerLines) {
         lock.lock();
         try {
+            stopArriving();
             if (failure == null) {
                 ended = true;
                 trailers = trailerLines;
@@ -131,7 +165,7 @@ final class InboundBody implements RequestBody, BodyTransfer {
     boolean mayReceive() {
         lock.lock();
         try {
-            if (closed || held < budget.allowance()) {
+            if (closed || held < allowance()) {
                 return !closed;
             }
             paused = true;
@@ -234,11 +268,12 @@ final class InboundBody implements RequestBody, BodyTransfer {
         lent = null;
         int capacity = last.readableBytes();
         last.release();
-        budget.giveBack(capacity);
         lock.lock();
         try {
+            part.giveBack(capacity);
             held -= capacity;
-            boolean resume = paused && held <= budget.allowance() / 2;
+            flow();
+            boolean resume = paused && held <= allowance() / 2;
             if (resume) {
                 paused = false;
             }
@@ -299,6 +334,7 @@ final class InboundBody implements RequestBody, BodyTransfer {
                 switch (reason) {
                     case INCOMPLETE -> "the connection ended before the body did";
                     case TIMEOUT -> "the client sent too slowly";
+                    case OVERLOADED -> "there is no memory for the body";
                     case MALFORMED -> "the transfer coding is malformed";
                 });
     }
@@ -322,8 +358,9 @@ final class InboundBody implements RequestBody, BodyTransfer {
         lock.lock();
         try {
             closed = true;
+            stopArriving();
             for (ByteBuf bytes = queue.poll(); bytes != null; bytes = queue.poll()) {
-                budget.giveBack(bytes.readableBytes());
+                part.giveBack(bytes.readableBytes());
                 bytes.release();
             }
         } finally {

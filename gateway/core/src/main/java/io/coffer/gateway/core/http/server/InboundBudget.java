@@ -3,7 +3,10 @@ package io.coffer.gateway.core.http.server;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Divides the memory for buffered request bodies among the connections: the more connections, the less each gets. Thread-safe. */
+/**
+ * Divides the memory for buffered request bodies among the connections: the more bodies, the less each gets. Bodies that flow have a part of their own,
+ * so a queue of waiting uploads does not slow down those that it waits for. Thread-safe.
+ */
 final class InboundBudget {
     /** Enough to make progress; two buffers of a socket read. */
     private static final int MIN_ALLOWANCE_BYTES = 16 * 1024;
@@ -12,42 +15,58 @@ final class InboundBudget {
     private static final int SHARED_PART = 4;
 
     private final HttpLimits.Body limits;
-    private final AtomicLong held = new AtomicLong();
-    private final AtomicInteger bodies = new AtomicInteger();
+
+    /** For bodies of which their handlers have taken one piece at most. */
+    final Part starting;
+
+    final Part flowing;
 
     InboundBudget(HttpLimits.Body limits) {
         this.limits = limits;
-    }
-
-    void bodyBegins() {
-        bodies.incrementAndGet();
-    }
-
-    void bodyEnds() {
-        bodies.decrementAndGet();
-    }
-
-    void take(int bytes) {
-        held.addAndGet(bytes);
-    }
-
-    void giveBack(int bytes) {
-        held.addAndGet(-bytes);
+        this.starting = new Part(limits.bytesTotal() / 2);
+        this.flowing = new Part(limits.bytesTotal());
     }
 
     long held() {
-        return held.get();
+        return starting.held.get() + flowing.held.get();
     }
 
-    /** How much one body may hold now. Bodies that have arrived whole have no share any more, but what they still hold is not shared out again. */
-    int allowance() {
-        long share = limits.bytesTotal() / Math.max(1, bodies.get());
-        long free = limits.bytesTotal() - held.get();
-        return Math.clamp(Math.min(share, free) / SHARED_PART, MIN_ALLOWANCE_BYTES, limits.bytesPerConnection());
-    }
-
-    /** Whether the total budget is used up. Netty keeps reading after a client has closed its side, regardless of the allowance. */
+    /** Whether the total budget is used up. */
     boolean exhausted() {
-        return held.get() > limits.bytesTotal();
+        return held() > limits.bytesTotal();
+    }
+
+    /** The bodies of one kind, and the bytes that they hold. */
+    final class Part {
+        private final long bytes;
+        private final AtomicLong held = new AtomicLong();
+        private final AtomicInteger bodies = new AtomicInteger();
+
+        private Part(long bytes) {
+            this.bytes = bytes;
+        }
+
+        void bodyBegins() {
+            bodies.incrementAndGet();
+        }
+
+        void bodyEnds() {
+            bodies.decrementAndGet();
+        }
+
+        void take(int more) {
+            held.addAndGet(more);
+        }
+
+        void giveBack(int fewer) {
+            held.addAndGet(-fewer);
+        }
+
+        /** How much one body may hold now. Bodies that have arrived whole have no share any more, but what they still hold is not shared out again. */
+        int allowance() {
+            long share = bytes / Math.max(1, bodies.get());
+            long free = bytes - held.get();
+            return Math.clamp(Math.min(share, free) / SHARED_PART, MIN_ALLOWANCE_BYTES, limits.bytesPerConnection());
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
+import java.util.function.IntSupplier;
 
 /** Sizes the buffer for a socket's next read from the previous reads, up to the connection's share of the budget. */
 final class ReadSizer implements RecvByteBufAllocator {
@@ -18,10 +19,10 @@ final class ReadSizer implements RecvByteBufAllocator {
 
     private final RecvByteBufAllocator adaptive =
             new AdaptiveRecvByteBufAllocator(MIN_BYTES, INITIAL_BYTES, MAX_BYTES).maxMessagesPerRead(1);
-    private final InboundBudget budget;
+    private final IntSupplier allowance;
 
-    ReadSizer(InboundBudget budget) {
-        this.budget = budget;
+    ReadSizer(IntSupplier allowance) {
+        this.allowance = allowance;
     }
 
     @Override
@@ -43,7 +44,7 @@ final class ReadSizer implements RecvByteBufAllocator {
 
         @Override
         public int guess() {
-            return Math.min(delegate().guess(), budget.allowance());
+            return Math.min(delegate().guess(), allowance.getAsInt());
         }
 
         @Override

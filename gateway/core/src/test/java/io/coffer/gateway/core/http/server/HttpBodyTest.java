@@ -380,6 +380,40 @@ class HttpBodyTest {
     }
 
     @Test
+    void moreBodiesThanTheMemoryHoldsWaitAndAreNotReset() throws Exception {
+        CountDownLatch mayRead = new CountDownLatch(1);
+        ExchangeHandler handler = Handlers.of(exchange -> {
+            try {
+                mayRead.await();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+            Handlers.respond(exchange, 200, Integer.toString(Handlers.readAll(exchange.body()).length));
+        });
+        HttpLimits limits = TestLimits.withBody(
+                new HttpLimits.Body(256 * 1024, 256 * 1024, Duration.ofSeconds(10), 0, Duration.ofSeconds(10), LEFTOVER));
+        int total = 64 << 10;
+        List<RawClient> clients = new ArrayList<>();
+        try (RunningServer server = RunningServer.of(limits, handler)) {
+            clients.add(server.connect().send(put(total, "")).send(new byte[20_000]));
+            await().until(() -> server.server().waitingBodyBytes() == 20_000);
+            for (int i = 0; i < 40; i++) {
+                clients.add(server.connect().send(put(total, "")).send(new byte[total]));
+            }
+            await().until(() -> server.server().waitingBodyBytes() >= 20_000 + 40 * 16 * 1024);
+            // Its allowance has shrunk below what it holds, and it has not been told yet.
+            long received = server.server().counters().received.sum();
+            clients.getFirst().send(new byte[total - 20_000]);
+            await().until(() -> server.server().counters().received.sum() > received);
+            mayRead.countDown();
+            for (RawClient client : clients) {
+                assertThat(client.read().text()).isEqualTo(Integer.toString(total));
+                client.close();
+            }
+        }
+    }
+
+    @Test
     void manyBodiesShareTheMemory() throws Exception {
         CountDownLatch mayRead = new CountDownLatch(1);
         ExchangeHandler handler = Handlers.of(exchange -> {
@@ -411,8 +445,8 @@ class HttpBodyTest {
                     }
                 }));
             }
-            await().until(() -> server.server().waitingBodyBytes() >= 1 << 20);
-            assertThat(server.server().waitingBodyBytes()).isLessThanOrEqualTo(3 << 20);
+            await().until(() -> server.server().waitingBodyBytes() >= 1 << 19);
+            assertThat(server.server().waitingBodyBytes()).isLessThanOrEqualTo(2 << 20);
             mayRead.countDown();
             for (RawClient client : clients) {
                 assertThat(client.read().text()).isEqualTo(Integer.toString(total));

@@ -12,14 +12,14 @@ class InboundBudgetTest {
 
     /** Receives as much of a body as it may, while its handler takes nothing. */
     private void receive(int length) {
-        budget.bodyBegins();
+        budget.starting.bodyBegins();
         int held = 0;
-        while (held < length && held < budget.allowance()) {
-            budget.take(READ_BYTES);
+        while (held < length && held < budget.starting.allowance()) {
+            budget.starting.take(READ_BYTES);
             held += READ_BYTES;
         }
         if (held == length) {
-            budget.bodyEnds();
+            budget.starting.bodyEnds();
         }
     }
 
@@ -30,5 +30,14 @@ class InboundBudgetTest {
             receive(LIMITS.bytesPerConnection());
         }
         assertThat(budget.held()).isLessThanOrEqualTo(LIMITS.bytesTotal() + (long) uploads * READ_BYTES);
+    }
+
+    @Test
+    void waitingBodiesLeaveFlowingOnesTheirAllowance() {
+        for (int i = 0; i < 4000; i++) {
+            receive(Integer.MAX_VALUE);
+        }
+        budget.flowing.bodyBegins();
+        assertThat(budget.flowing.allowance()).isEqualTo(LIMITS.bytesPerConnection());
     }
 }
