@@ -15,7 +15,7 @@ import java.util.List;
  *     {@code photos}. They fill the templates of host names. See docs/deploy/hosts.md#host-names
  * @param maxConnections the limit of open connections. A further client replaces the connection that has been idle longest, and is refused if none is
  *     idle
- * @param maxRequests the limit of concurrent requests, beyond which clients receive {@code SlowDown}. Uploads that are still arriving have a separate
+ * @param maxRequests the limit of concurrent requests, beyond which further ones wait. Uploads that are still arriving have a separate
  *     limit of the same size, and downloads one of twice the size
  * @param proxies addresses and ranges, such as {@code 10.1.0.0/16}, of load balancers that use the PROXY protocol. See
  *     docs/deploy/configure.md#behind-a-load-balancer

@@ -25,6 +25,7 @@ import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.access.settings.Profiles;
 import io.coffer.gateway.access.share.FairShares;
 import io.coffer.gateway.access.share.Overload;
+import io.coffer.gateway.access.share.TransferQueue;
 import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.access.work.WorkAuthorizer;
 import io.coffer.gateway.access.work.WorkRights;
@@ -45,6 +46,7 @@ final class AccessLayer {
     final ResourceFacts facts;
     final FairShares shares;
     final Overload overload = Overload.ofHost();
+    final TransferQueue transfers = TransferQueue.ofProcess();
     final Authorizer authorizer;
     final AccessLists acls;
     final ObjectEncryption encryption;

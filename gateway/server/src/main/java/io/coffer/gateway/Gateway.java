@@ -198,6 +198,7 @@ public final class Gateway implements Measured {
                         api.s3)
                 .forEach(metrics::include);
         metrics.include(access.overload, "queue", "overload");
+        metrics.include(access.transfers, "queue", "transfers");
     }
 
     /** Returns the handler of the S3 address. */

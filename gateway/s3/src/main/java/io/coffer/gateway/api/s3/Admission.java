@@ -2,12 +2,15 @@ package io.coffer.gateway.api.s3;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.meter.Charge;
 import io.coffer.gateway.access.meter.MeteredExchange;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.FairShares;
+import io.coffer.gateway.access.share.Lobby;
 import io.coffer.gateway.access.share.MemoryLease;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.RequestPlaces;
@@ -19,14 +22,17 @@ import io.coffer.gateway.core.http.BodyTransfer;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.sender.Identity;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the number of concurrent requests. Requests that only wait for their clients use separate slots, so slow clients never
- * displace requests that could run. No tenant can occupy all slots of any kind. Thread-safe.
+ * displace requests that could run. No tenant can occupy all slots of any kind. A request that finds no slot for its work or its upload waits for one,
+ * and holds only its connection meanwhile. Thread-safe.
  */
-final class Admission {
+final class Admission implements Measured {
     /** One in this many concurrent requests may be a form that is not yet authenticated, because any client can send those slowly. */
     private static final int REQUESTS_PER_FORM = 16;
 
@@ -48,9 +54,18 @@ final class Admission {
     private final UploadPlaces uploads;
     private final RequestPlaces downloads;
     private final FairShares shares;
+    private final Duration patience;
+    private final Lobby beforeWork;
+    private final Lobby beforeUpload;
 
-    /** @param requests the most requests that are processed at once */
-    Admission(int requests, FairShares shares, RequestPlaces.Owners owners) {
+    /**
+     * @param requests the most requests that are processed at once
+     * @param patience the longest wait for a slot
+     */
+    Admission(int requests, Duration patience, FairShares shares, RequestPlaces.Owners owners) {
+        this.patience = patience;
+        this.beforeWork = new Lobby("requests", patience);
+        this.beforeUpload = new Lobby("uploads", patience);
         this.shares = shares;
         this.work = new Semaphore(requests);
         this.workOfSenders = new RequestPlaces(requests, owners);
@@ -67,6 +82,14 @@ final class Admission {
     /** Whether there is hardly a place left for another download. */
     boolean isShortOfDownloads() {
         return downloads.isShort();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        MetricSet metrics = new MetricSet();
+        metrics.include(beforeWork, "queue", "requests");
+        metrics.include(beforeUpload, "queue", "uploads");
+        return metrics;
     }
 
     /** Returns the handle of a new request, which holds no slot yet. */
@@ -115,13 +138,37 @@ final class Admission {
             this.charge = exchange.charge();
         }
 
-        /** Takes a slot for processing, or fails with SlowDown. */
+        /** Takes a slot for processing. SlowDown if none becomes free in time. */
         void work() throws RequestException {
-            if (!work.tryAcquire()) {
-                throw new RequestException(RequestError.SLOW_DOWN);
-            }
             leave();
-            working = true;
+            awaitWork();
+        }
+
+        private void awaitWork() throws RequestException {
+            try {
+                working = work.tryAcquire() || work.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            if (!working) {
+                throw new RequestException(RequestError.SLOW_DOWN).because("too many requests are in progress");
+            }
+        }
+
+        /** Counts the slot for processing towards the sender's share. A request beyond that share leaves the slot to others while it waits. */
+        private void workForSender() throws RequestException {
+            Lobby.Attempt attempt = () -> share = workOfSenders.take(sender, bucket);
+            leaveShare();
+            if (!Lobby.succeeds(attempt)) {
+                waitIn(beforeWork, attempt);
+                awaitWork();
+            }
+        }
+
+        private void waitIn(Lobby lobby, Lobby.Attempt attempt) throws RequestException {
+            leave();
+            charge.endTurn();
+            lobby.await(shares.owners().partyOf(sender, bucket), attempt);
         }
 
         /** The request keeps the policies of its sender in memory from now on. */
@@ -138,8 +185,7 @@ final class Admission {
             leaveConnection();
             connection = shares.connections().take(sender, bucket);
             if (working) {
-                leaveShare();
-                share = workOfSenders.take(sender, bucket);
+                workForSender();
             }
         }
 
@@ -162,6 +208,11 @@ final class Admission {
             charge.admitSource(sender, source, this);
         }
 
+        /** Waits until the store has room for a transfer of so many bytes. */
+        void awaitTransfer(long bytes) throws RequestException {
+            charge.admitTransfer(bytes, this);
+        }
+
         @Override
         public void release() {
             released = working;
@@ -174,7 +225,7 @@ final class Admission {
         public void reclaim() throws RequestException {
             if (released) {
                 work();
-                share = workOfSenders.take(sender, bucket);
+                workForSender();
             }
         }
 
@@ -188,8 +239,8 @@ final class Admission {
          * that it is never refused for want of a place after the client has sent everything.
          */
         void upload() throws RequestException {
-            if (!body.isComplete()) {
-                moveTo(uploads);
+            if (!body.isComplete() && !Lobby.succeeds(() -> moveTo(uploads))) {
+                waitIn(beforeUpload, () -> moveTo(uploads));
             }
         }
 

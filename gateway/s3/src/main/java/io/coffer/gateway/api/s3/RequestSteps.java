@@ -302,6 +302,7 @@ final class RequestSteps {
             place.charge(kind);
         }
         request.notes().chargesSourcesWith(place::chargeSource);
+        request.notes().admitsTransfersWith(place::awaitTransfer);
         return kind;
     }
 
@@ -320,6 +321,9 @@ final class RequestSteps {
     private Request openBody(Request request, OperationSpec spec) throws RequestException, IOException {
         if (spec.name().equals(DELETE_OBJECTS)) {
             place.expectDeletions(body.length());
+        }
+        if (spec.body() instanceof OperationSpec.BodyPolicy.Data) {
+            place.awaitTransfer(body.length());
         }
         place.upload();
         Request opened = request.isBodyOpen()

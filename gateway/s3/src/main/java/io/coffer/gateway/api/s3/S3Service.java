@@ -86,7 +86,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.metrics = new MetricSet();
         this.ids = parts.ids();
         this.metering = parts.metering();
-        this.admission = new Admission(settings.maxInFlight(), parts.shares(), parts.buckets()::tenantOf);
+        this.admission = new Admission(settings.maxInFlight(), metering.transfers().patience(), parts.shares(), parts.buckets()::tenantOf);
         this.shared = new RequestSteps.Shared(
                 new SwitchGate(parts.switches(), parts.senders()),
                 new Cors(parts.buckets(), parts.documents(), settings.corsOrigins()),
@@ -108,8 +108,9 @@ public final class S3Service implements ExchangeHandler, Measured {
                 new S3AccessLog(parts.accessLog(), parts.buckets(), parts.access()));
         metrics.gauge(
                 "coffer.s3.requests.available",
-                "S3 requests that may still begin before clients are told to slow down",
+                "S3 requests that may still begin before further ones wait",
                 admission::available);
+        metrics.include(admission);
     }
 
     private S3Service(

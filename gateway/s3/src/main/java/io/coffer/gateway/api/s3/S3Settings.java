@@ -8,7 +8,7 @@ import java.util.List;
  * Configures the S3 endpoint.
  *
  * @param baseDomains the values of <code>{domain}</code> in host name templates
- * @param maxInFlight the most concurrent requests; further ones get SlowDown
+ * @param maxInFlight the most concurrent requests; further ones wait
  * @param maxConnections the listener's connection limit, which is divided among tenants
  * @param slowInterval how long a response may take before white space is sent to keep the client waiting, and the interval at which
  *     that repeats

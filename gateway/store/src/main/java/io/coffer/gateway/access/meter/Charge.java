@@ -4,6 +4,8 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.common.metadata.rate.Rate;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.TransferQueue;
 import io.coffer.gateway.access.share.Turns;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Charges one request to its payer: counts it, and delays it and its bytes for rate limits. Used by the request's thread. */
+/** Charges one request to its payer: counts it, and delays it and its bytes for rate limits and turns. Used by the request's thread. */
 public final class Charge {
     private final Metering metering;
 
@@ -23,6 +25,7 @@ public final class Charge {
     private Meter meter = Meter.NONE;
     private RequestClass kind = RequestClass.READ;
     private Turns.@Nullable Turn turn;
+    private TransferQueue.@Nullable Transfer transfer;
     private long waitedNanos;
     private long sentBytes;
     private boolean takesTurns = true;
@@ -93,6 +96,21 @@ public final class Charge {
         count(Objects.requireNonNull(payer(sender, source)), RequestClass.READ, slot);
         // A copy would keep its turn for seconds.
         endTurn();
+    }
+
+    /**
+     * Waits in the {@link TransferQueue} before the request moves so many bytes of an object. SlowDown.
+     *
+     * @param bytes negative if unknown
+     */
+    public void admitTransfer(long bytes, Slot slot) throws RequestException {
+        if (transfer != null || payer == null || bytes >= 0 && bytes <= TransferQueue.MAX_SHORT_BYTES) {
+            return;
+        }
+        endTurn();
+        slot.release();
+        transfer = metering.transfers().enter(Party.of(payer.account(), payer.tenant()));
+        slot.reclaim();
     }
 
     private @Nullable Payer payer(Identity sender, @Nullable Bucket bucket) throws RequestException {
@@ -227,8 +245,11 @@ public final class Charge {
         return sentBytes;
     }
 
-    /** Takes a turn for the next step of work if the gateway is overloaded. */
+    /** Takes the turns for the next step of work: that of a transfer, and another if the gateway is overloaded. */
     void beginTurn() {
+        if (transfer != null) {
+            transfer.resume();
+        }
         if (takesTurns && turn == null && payer != null) {
             try {
                 turn = metering.overload().enter(payer.account(), payer.tenant());
@@ -239,7 +260,11 @@ public final class Charge {
         }
     }
 
-    void endTurn() {
+    /** Call it before a wait for anything but the store. */
+    public void endTurn() {
+        if (transfer != null) {
+            transfer.pause();
+        }
         if (turn != null) {
             turn.close();
             turn = null;
@@ -247,6 +272,6 @@ public final class Charge {
     }
 
     boolean hasTurn() {
-        return turn != null;
+        return turn != null || transfer != null && transfer.isWorking();
     }
 }

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.meter;
 
 import io.coffer.gateway.access.share.Overload;
 import io.coffer.gateway.access.share.RequestPlaces;
+import io.coffer.gateway.access.share.TransferQueue;
 import io.coffer.gateway.core.http.Exchange;
 import java.time.Duration;
 
@@ -14,6 +15,7 @@ public record Metering(
         Meter.Source meters,
         Throttle.Source throttles,
         Overload overload,
+        TransferQueue transfers,
         RequestPlaces.Owners owners,
         Duration patience) {
     /** The most impatient SDKs wait 30 seconds for an answer. */

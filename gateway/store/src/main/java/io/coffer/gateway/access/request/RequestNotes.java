@@ -21,6 +21,7 @@ public final class RequestNotes {
     private @Nullable Source source;
     private @Nullable ByteBuffer document;
     private SourceCharge sourceCharge = _ -> {};
+    private TransferAdmission transferAdmission = _ -> {};
     private DeferredCharge deferredCharge = () -> {};
     private List<DeleteResult.Outcome> deletions = List.of();
     private @Nullable Long fileTime;
@@ -39,6 +40,12 @@ public final class RequestNotes {
     @FunctionalInterface
     public interface SourceCharge {
         void charge(Bucket source) throws RequestException;
+    }
+
+    /** Waits until the store has room for a transfer. */
+    @FunctionalInterface
+    public interface TransferAdmission {
+        void await(long bytes) throws RequestException;
     }
 
     /** Charges a request whose authorisation depends on its body, and may wait for a rate limit. */
@@ -63,6 +70,15 @@ public final class RequestNotes {
     /** Call it once the sender may read the source. SlowDown. */
     public void chargeSource(Bucket bucket) throws RequestException {
         sourceCharge.charge(bucket);
+    }
+
+    public void admitsTransfersWith(TransferAdmission admission) {
+        transferAdmission = admission;
+    }
+
+    /** Call it before so many bytes of an object are read. SlowDown. */
+    public void awaitTransfer(long bytes) throws RequestException {
+        transferAdmission.await(bytes);
     }
 
     /** Notes the size of the whole object, or of the part, that is read or written. */

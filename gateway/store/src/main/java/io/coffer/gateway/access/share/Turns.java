@@ -5,12 +5,12 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -27,6 +27,7 @@ public final class Turns implements Measured {
     private static final Comparator<Line> NEXT =
             Comparator.<Line>comparingInt(line -> line.running).thenComparingLong(line -> line.served);
     private static final Comparator<Line> LENGTH = Comparator.comparingInt(line -> line.waiting);
+    private static final Comparator<Turn> OLDEST = Comparator.comparingLong(turn -> turn.arrival);
 
     private final MetricSet metrics = new MetricSet();
     private final String work;
@@ -52,7 +53,7 @@ public final class Turns implements Measured {
         final @Nullable Line above;
         final String name;
         final Map<String, Line> below = new HashMap<>();
-        final ArrayDeque<Turn> queue = new ArrayDeque<>(1);
+        final TreeSet<Turn> queue = new TreeSet<>(OLDEST);
         long served = ticks++;
         int running;
         int waiting;
@@ -92,12 +93,21 @@ public final class Turns implements Measured {
 
     /** One call's place. Closing it more than once does no harm. */
     public final class Turn implements AutoCloseable {
+        private final Party party;
         private final Line line;
+        private final long arrival;
         private final CountDownLatch decided = new CountDownLatch(1);
         private State state = State.WAITING;
 
-        private Turn(Line line) {
-            this.line = line;
+        private Turn(Party party, long arrival) {
+            this.party = party;
+            this.line = all.below(party.group()).below(party.member());
+            this.arrival = arrival;
+        }
+
+        /** Waits for a further turn after this one was closed, ahead of the party's calls that came later. SlowDown if the call is refused. */
+        Turn again() throws RequestException {
+            return join(party, arrival).await();
         }
 
         /** Waits for the place. SlowDown if the call is refused. */
@@ -177,8 +187,12 @@ public final class Turns implements Measured {
     }
 
     synchronized Turn join(Party party) {
-        Turn turn = new Turn(all.below(party.group()).below(party.member()));
-        turn.line.queue.addLast(turn);
+        return join(party, ticks++);
+    }
+
+    private synchronized Turn join(Party party, long arrival) {
+        Turn turn = new Turn(party, arrival);
+        turn.line.queue.add(turn);
         turn.line.count(0, 1);
         serveNext();
         if (all.waiting > limits.waiting()) {

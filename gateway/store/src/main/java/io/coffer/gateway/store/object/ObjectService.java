@@ -11,6 +11,7 @@ import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -193,6 +194,13 @@ public final class ObjectService {
         return found.version().provenance().absent()
                 ? adopted.open(bucket, found.version(), found.offset(), found.length())
                 : reader.body(bucket, key, found, keys);
+    }
+
+    /** Whether the bytes that {@link #get} has located come from another store: a tier, or one that is being adopted. */
+    public boolean isElsewhere(ObjectReply found) {
+        return found.version().provenance().absent()
+                || found.runs().stream()
+                        .anyMatch(run -> run instanceof DataRun.ExtentRun(ExtentSlice slice) && slice.volume().isTier());
     }
 
     /** Opens a range of a version that was found earlier. */

@@ -4,6 +4,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.rate.Rate;
 import io.coffer.gateway.access.share.Overload;
+import io.coffer.gateway.access.share.TransferQueue;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,9 @@ public final class TestMetering implements Throttle.Source, Meter.Source {
     /** The time of the token buckets. */
     public final AtomicLong nanos = new AtomicLong();
 
+    /** By default, a request that finds no slot is refused at once. */
+    public TransferQueue transfers = new TransferQueue(Integer.MAX_VALUE, Duration.ZERO, nanos::get);
+
     private final Map<String, Throttle> throttles = new ConcurrentHashMap<>();
 
     public Metering build() {
@@ -24,7 +28,7 @@ public final class TestMetering implements Throttle.Source, Meter.Source {
     }
 
     public Metering build(Duration patience) {
-        return new Metering(this, this, new Overload(1, () -> 0, nanos::get), owner -> "of-" + owner, patience);
+        return new Metering(this, this, new Overload(1, () -> 0, nanos::get), transfers, owner -> "of-" + owner, patience);
     }
 
     public Throttle limit(String holder, Rate rate, double perSecond) {

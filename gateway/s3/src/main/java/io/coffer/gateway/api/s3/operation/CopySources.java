@@ -70,6 +70,7 @@ public final class CopySources {
         request.notes().copies(new RequestNotes.Source(bucket, name, version.size()));
         request.notes().hasSize(version.size());
         permit.check(version);
+        request.notes().awaitTransfer(version.size());
         switch (ReadConditions.ofCopySource(headers).check(version.etag(), version.date(), request.nowMillis())) {
             case ReadConditions.Outcome.Holds() -> {}
             case ReadConditions.Outcome.NotModified(String condition) -> throw WriteConditions.failed(condition);

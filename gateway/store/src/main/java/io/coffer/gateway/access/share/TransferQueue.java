@@ -1,0 +1,135 @@
+package io.coffer.gateway.access.share;
+
+import io.coffer.common.concurrent.Reminder;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.unit.MemoryBudget;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Admits uploads, downloads and copies at the pace at which the store completes them, so that a burst waits before it takes memory, lanes or disks.
+ * Thread-safe.
+ *
+ * <p>A transfer holds a turn while the store works on one of its pieces, and none while it waits for its client. Older transfers go first, so a new one
+ * begins only when those under way leave a turn unused. After {@link #QUEUED_TIME} a transfer goes on without turns, so that neither long nor stuck ones
+ * keep others out.
+ */
+public final class TransferQueue implements Measured {
+    /** A transfer of up to one piece needs no turn. */
+    public static final int MAX_SHORT_BYTES = BufferPool.DEFAULT_DATA_BYTES;
+
+    static final Duration QUEUED_TIME = Duration.ofSeconds(5);
+
+    /** The buffers and parity cells suffice for so many transfers at full speed. */
+    private static final int TURNS = (int) MemoryBudget.PROCESS.buffers(64);
+
+    /** Longer than the SDKs wait for an answer. A refusal would only cost them their place in the queue. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+
+    private final Turns turns;
+    private final Duration patience;
+    private final Ticker ticker;
+    private final Set<Transfer> working = ConcurrentHashMap.newKeySet();
+    private final Reminder reminder = new Reminder(this::endOverdueTurns);
+
+    /** The connections bound the length of the queue. */
+    public TransferQueue(int turns, Duration patience, Ticker ticker) {
+        this.turns = new Turns("transfers", new Turns.Limits(turns, turns, Integer.MAX_VALUE, patience));
+        this.patience = patience;
+        this.ticker = ticker;
+    }
+
+    /** The queue that suits the memory budget of this process. */
+    public static TransferQueue ofProcess() {
+        return new TransferQueue(TURNS, PATIENCE, Ticker.SYSTEM);
+    }
+
+    /** The longest time for which a request waits before it begins. */
+    public Duration patience() {
+        return patience;
+    }
+
+    /** Waits for the first turn of a transfer. SlowDown if it does not come in time. */
+    public Transfer enter(Party party) throws RequestException {
+        return new Transfer(turns.enter(party));
+    }
+
+    void endOverdueTurns() {
+        for (Transfer transfer : working) {
+            Turns.Turn turn = transfer.turn;
+            if (transfer.isOverdue()) {
+                turn.close();
+            } else {
+                reminder.within(CHECK_INTERVAL);
+            }
+        }
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return turns.metrics();
+    }
+
+    /** One admitted transfer. Used by its thread, which pauses it at the end. */
+    public final class Transfer {
+        private volatile Turns.Turn turn;
+        private volatile long sinceNanos = ticker.nanos();
+        private boolean paused;
+
+        /** Whether it has had a second turn. An upload uses its first only to ask for the body, so its time counts from the second. */
+        private boolean underWay;
+
+        private Transfer(Turns.Turn first) {
+            this.turn = first;
+            work();
+        }
+
+        private void work() {
+            paused = false;
+            working.add(this);
+            reminder.within(CHECK_INTERVAL);
+        }
+
+        private boolean isOverdue() {
+            return ticker.nanos() - sinceNanos > QUEUED_TIME.toNanos();
+        }
+
+        public boolean isWorking() {
+            return !paused;
+        }
+
+        /** Ends the turn, if it has one. */
+        public void pause() {
+            if (!paused) {
+                paused = true;
+                working.remove(this);
+                turn.close();
+            }
+        }
+
+        /** Waits for a turn for the next piece. It is never refused, because the client has begun to send or to receive. */
+        public void resume() {
+            if (!paused || underWay && isOverdue()) {
+                return;
+            }
+            try {
+                Turns.Turn next = turn.again();
+                if (!underWay) {
+                    sinceNanos = ticker.nanos();
+                }
+                turn = next;
+                work();
+            } catch (RequestException waitedTooLong) {
+                // It is overdue by now, and goes on without turns.
+            }
+            underWay = true;
+        }
+    }
+}

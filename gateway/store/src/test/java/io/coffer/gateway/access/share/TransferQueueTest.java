@@ -1,0 +1,135 @@
+package io.coffer.gateway.access.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.coffer.gateway.access.share.TransferQueue.Transfer;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class TransferQueueTest {
+    private static final Party ONE = new Party("one", "");
+    private static final Party OTHER = new Party("other", "");
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final TransferQueue queue = new TransferQueue(1, Duration.ofMinutes(1), nanos::get);
+
+    private double waiting() {
+        return queue.metrics().value("coffer.admission.waiting");
+    }
+
+    private <T> Future<T> queued(Callable<T> call) {
+        double before = waiting();
+        FutureTask<T> task = new FutureTask<>(call);
+        Thread.startVirtualThread(task);
+        await().pollInterval(Duration.ofMillis(1)).until(() -> waiting() > before);
+        return task;
+    }
+
+    private Future<Transfer> resuming(Transfer transfer) {
+        return queued(() -> {
+            transfer.resume();
+            return transfer;
+        });
+    }
+
+    private void letQueuedTimePass() {
+        nanos.addAndGet(TransferQueue.QUEUED_TIME.toNanos() + 1);
+    }
+
+    @Test
+    void aTransferThatWaitsForItsClientLetsAnotherBeginAndThenGoesAheadOfLaterOnes() throws Exception {
+        Transfer first = queue.enter(ONE);
+        Future<Transfer> second = queued(() -> queue.enter(ONE));
+        Future<Transfer> third = queued(() -> queue.enter(ONE));
+
+        first.pause();
+        Transfer running = second.get();
+        Future<Transfer> resumed = resuming(first);
+        running.pause();
+
+        assertThat(resumed.get().isWorking()).isTrue();
+        assertThat(waiting()).isOne();
+        first.pause();
+        third.get().pause();
+    }
+
+    @Test
+    void anotherCustomerDoesNotWaitBehindABurst() throws Exception {
+        Transfer first = queue.enter(ONE);
+        Future<Transfer> second = queued(() -> queue.enter(ONE));
+        Future<Transfer> third = queued(() -> queue.enter(ONE));
+        Future<Transfer> other = queued(() -> queue.enter(OTHER));
+
+        first.pause();
+        second.get().pause();
+
+        other.get().pause();
+        third.get().pause();
+    }
+
+    @Test
+    void aLongTransferGoesOnWithoutTurns() throws Exception {
+        Transfer old = queue.enter(ONE);
+        old.pause();
+        old.resume();
+        old.pause();
+        letQueuedTimePass();
+        Transfer young = queue.enter(ONE);
+
+        old.resume();
+
+        assertThat(old.isWorking()).isFalse();
+        young.pause();
+    }
+
+    @Test
+    void anUploadThatWaitsForItsFirstPieceDoesNotGrowOld() throws Exception {
+        Transfer asking = queue.enter(ONE);
+        asking.pause();
+        letQueuedTimePass();
+        Transfer other = queue.enter(ONE);
+
+        Future<Transfer> resumed = resuming(asking);
+        other.pause();
+        resumed.get().pause();
+        asking.resume();
+
+        assertThat(asking.isWorking()).isTrue();
+        asking.pause();
+    }
+
+    @Test
+    void aStuckTransferLosesItsTurn() throws Exception {
+        Transfer stuck = queue.enter(ONE);
+        Future<Transfer> next = queued(() -> queue.enter(ONE));
+
+        letQueuedTimePass();
+
+        Transfer running = next.get();
+        stuck.pause();
+        assertThat(queue.metrics().value("coffer.admission.running")).isOne();
+        running.pause();
+    }
+
+    @Test
+    void onlyATransferThatHasNotBegunIsRefused() throws Exception {
+        TransferQueue impatient = new TransferQueue(1, Duration.ZERO, nanos::get);
+        Transfer begun = impatient.enter(ONE);
+        begun.pause();
+        Transfer running = impatient.enter(ONE);
+
+        begun.resume();
+
+        assertThatThrownBy(() -> impatient.enter(ONE))
+                .isInstanceOfSatisfying(RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
+        running.pause();
+    }
+}
