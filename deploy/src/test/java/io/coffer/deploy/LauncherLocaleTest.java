@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +39,27 @@ final class LauncherLocaleTest {
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("UTF-8\n");
         assertThat(process.waitFor()).isZero();
+    }
+
+    /** The C library ignores {@code LANGUAGE} only in the locale C. A variable that {@code LC_ALL} has hidden must not spoil the locale. */
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({
+        "../coffer, coffer, LANG=C.UTF-8 LANGUAGE=de",
+        "../coffer, coffer, LC_ALL=C.UTF-8 LC_TIME=xx_XX",
+        "../coffer, coffer, LC_MESSAGES=de_DE.UTF-8",
+        "src/main/package/bin/coffer, bin/coffer, LANG=de_DE.UTF-8",
+        "src/main/package/bin/coffer, bin/coffer, LC_ALL=de_DE.UTF-8",
+        "src/main/package/bin/coffer, bin/coffer, LC_CTYPE=C.UTF-8 LC_MESSAGES=C.UTF-8"
+    })
+    void errorsAreEnglishOnEveryHost(String source, String name, String variables) throws Exception {
+        Path launcher = launcher(source, name, "locale charmap; locale | tr -d '\"' | grep MESSAGES");
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "env " + variables + " \"$0\"", launcher.toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().keySet().removeIf(key -> !key.equals("PATH"));
+
+        assertThat(new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .isEqualTo("UTF-8\nLC_MESSAGES=C\n");
     }
 
     @ParameterizedTest

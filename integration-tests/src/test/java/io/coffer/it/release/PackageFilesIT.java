@@ -76,12 +76,16 @@ class PackageFilesIT {
                 echo '# edited' >> root/etc/coffer/server.yaml
                 inside systemctl --quiet enable coffer-server
                 before=$(readlink root/opt/coffer/snapshots/current)
+                mkdir -p root/etc/fapolicyd/trust.d
                 rpm --reinstall %2$s
+                java=/opt/coffer/snapshots/$(readlink root/opt/coffer/snapshots/current)/runtime/bin/java
+                grep -qxF "$java $(stat -c %%s root$java) $(sha256sum root$java | cut -c-64)" root/etc/fapolicyd/trust.d/coffer
                 test "$(readlink root/opt/coffer/snapshots/current)" != "$before"
                 test -d "root/opt/coffer/snapshots/$before"
                 test -L root/etc/systemd/system/multi-user.target.wants/coffer-server.service
                 rpm --erase coffer
                 test ! -e root/opt/coffer
+                test ! -e root/etc/fapolicyd/trust.d/coffer
                 test ! -L root/etc/systemd/system/multi-user.target.wants/coffer-server.service
                 tail -n 1 root/etc/coffer/server.yaml
                 inside stat -c 'owner %%U' /var/lib/coffer
