@@ -14,6 +14,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param wwn its worldwide name
  * @param drive its {@link Drive#identity}
+ * @param shingled whether its drive reports zones. Drives that manage their shingles themselves do not
  * @param content the type of its file system or other signature
  * @param children its partitions, and the volumes and arrays on it
  */
@@ -26,6 +27,7 @@ record BlockDevice(
         long bytes,
         boolean readOnly,
         Optional<Boolean> rotates,
+        boolean shingled,
         String content,
         String label,
         String uuid,
@@ -77,6 +79,7 @@ record BlockDevice(
                 Optional.of(text(node.path("rota")))
                         .filter(value -> !value.isEmpty())
                         .map(List.of("true", "1")::contains),
+                text(disk.path("zoned")).startsWith("host-"),
                 text(node.path("fstype")),
                 text(node.path("label")),
                 text(node.path("uuid")),

@@ -118,6 +118,7 @@ final class Dialogue {
                 .put("reason", verdict.reason()));
         say("\n" + Table.of(rows, List.of("device", "serial", "bytes", "action", "directory", "reason")));
         DiskSurvey.sharedDrives(verdicts).forEach(warning -> warn("drives", warning));
+        DiskSurvey.shingledDrives(verdicts).forEach(warning -> warn("drives", warning));
     }
 
     /** Tells of a step before it changes the host. */

@@ -251,7 +251,19 @@ final class DiskSurvey {
                 .toList();
     }
 
-    /** Replaces {@link #ALL} with the blank disks, and with those that an interrupted run has formatted. */
+    /** A warning for each shingled drive that is taken or blank. */
+    static List<String> shingledDrives(List<Verdict> verdicts) {
+        return verdicts.stream()
+                .flatMap(verdict -> verdict.device
+                        .filter(device -> device.shingled() && (verdict.action != Action.LEAVE || device.isBlank()))
+                        .stream())
+                .distinct()
+                .map(device -> device.path() + " is shingled (SMR), so its writes can stall or fail, and --format all"
+                        + " leaves it out. Use a drive with conventional recording (CMR)")
+                .toList();
+    }
+
+    /** Replaces {@link #ALL} with the blank disks that are not shingled, and with those that an interrupted run has formatted. */
     private List<String> expand(List<String> format) throws SetupException, IOException {
         if (!format.contains(ALL)) {
             return format;
@@ -259,7 +271,7 @@ final class DiskSurvey {
         List<String> serials = new ArrayList<>(format);
         serials.removeIf(ALL::equals);
         for (BlockDevice device : devices) {
-            if (!device.serial().isEmpty() && !device.readOnly() && (device.isBlank() || isUnfinished(device))) {
+            if (!device.serial().isEmpty() && !device.readOnly() && ((device.isBlank() && !device.shingled()) || isUnfinished(device))) {
                 serials.add(device.serial());
             }
         }
