@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OwnStore
 @Tag(Suite.COUNTERPARTS)
 class FurtherClientsIT {
-    private static final String JOBS = "aws1 aws2 ruby go cpp javascript postman mc balancers";
+    private static final String JOBS = "aws1 aws2 ruby go cpp javascript postman mc hadoop balancers";
 
     @Test
     void eachDoesItsJob(@TempDir Path directory) throws Exception {
