@@ -60,6 +60,7 @@ import io.coffer.gateway.api.s3.operation.object.GetObjectLegalHold;
 import io.coffer.gateway.api.s3.operation.object.GetObjectRetention;
 import io.coffer.gateway.api.s3.operation.object.GetObjectTagging;
 import io.coffer.gateway.api.s3.operation.object.HeadObject;
+import io.coffer.gateway.api.s3.operation.object.ListObjectAnnotations;
 import io.coffer.gateway.api.s3.operation.object.LockOverrides;
 import io.coffer.gateway.api.s3.operation.object.PostObject;
 import io.coffer.gateway.api.s3.operation.object.PutObject;
@@ -201,6 +202,7 @@ public final class OperationCatalog {
         offer(new DeleteObjectTagging(objects, buckets), "");
         offer(new GetObjectTagging(objects, buckets), "");
         offer(new PutObjectTagging(overrides, buckets, parts.access()), "");
+        offer(new ListObjectAnnotations(objects, buckets), "the list is always empty, and needs only `s3:GetObject`");
 
         offer(
                 new CreateMultipartUpload(objects, buckets, described, expiry),

@@ -96,6 +96,7 @@ class PrivilegeMatrixTest {
             ListBucketInventoryConfigurations           s3:GetInventoryConfiguration -
             ListBucketMetricsConfigurations             s3:GetMetricsConfiguration -
             ListMultipartUploads                        s3:ListBucketMultipartUploads bucket:READ
+            ListObjectAnnotations                       s3:GetObject/s3:GetObjectVersion object:READ
             ListObjectVersions                          s3:ListBucketVersions bucket:READ
             ListObjects                                 s3:ListBucket bucket:READ
             ListObjectsV2                               s3:ListBucket bucket:READ

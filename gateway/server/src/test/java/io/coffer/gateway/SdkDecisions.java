@@ -61,6 +61,8 @@ public final class SdkDecisions {
                     "the root of the owning account can always change the policy"),
             new Ignored("x-amz-mfa", "it counts only for a bucket that has or gets MFA delete"),
             new Ignored("x-amz-object-annotation-directive", "no object has annotations"),
+            new Ignored("annotation-prefix", "no object has annotations"),
+            new Ignored("max-annotation-results", "no object has annotations"),
             new Ignored("x-amz-request-payer", "the bucket's owner always pays"),
             new Ignored("x-amz-server-side-encryption-customer-algorithm", NO_KEY, List.of("ListParts")),
             new Ignored("x-amz-server-side-encryption-customer-key", NO_KEY, List.of("ListParts")),
@@ -72,7 +74,8 @@ public final class SdkDecisions {
                             "ListBucketAnalyticsConfigurations",
                             "ListBucketIntelligentTieringConfigurations",
                             "ListBucketInventoryConfigurations",
-                            "ListBucketMetricsConfigurations")));
+                            "ListBucketMetricsConfigurations",
+                            "ListObjectAnnotations")));
 
     /** @param operations empty for all */
     public record Ignored(String name, String reason, List<String> operations) {

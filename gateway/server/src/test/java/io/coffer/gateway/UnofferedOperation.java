@@ -21,7 +21,6 @@ public record UnofferedOperation(String name, String reason) {
                 "Coffer stores no object annotations",
                 "DeleteObjectAnnotation",
                 "GetObjectAnnotation",
-                "ListObjectAnnotations",
                 "PutObjectAnnotation");
         refuse(
                 all,
