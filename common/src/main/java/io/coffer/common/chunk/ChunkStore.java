@@ -62,6 +62,11 @@ public interface ChunkStore {
         return null;
     }
 
+    /** The round trip to a distant node, or zero if it is near or not connected. It never waits. */
+    default Duration distance() {
+        return Duration.ZERO;
+    }
+
     /**
      * Reads like {@link #read}, but only if that waits for neither the network nor a disk.
      *

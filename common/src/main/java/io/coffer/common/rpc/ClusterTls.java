@@ -43,7 +43,7 @@ public final class ClusterTls {
     private final Predicate<NodeId> removed;
     private final WallClock clock;
     private final X509ExtendedKeyManager keys;
-    private final NodeConnections connections;
+    final NodeConnections connections;
 
     /** For a process that knows of no removed nodes and uses its host's clock. */
     public ClusterTls(Supplier<NodeIdentity> identity) {

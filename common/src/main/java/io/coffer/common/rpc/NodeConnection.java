@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 public final class NodeConnection {
     private static final AttributeKey<NodeConnection> OF_CHANNEL = AttributeKey.valueOf(NodeConnection.class, "own");
 
+    /**
+     * TLS 1.3 allows one key of AES-GCM 362 GiB (RFC 9846, section 5.5), and Netty cannot update keys. So a connection is replaced after this many bytes,
+     * which leaves ample room for its running requests.
+     */
+    static final long WORN_BYTES = 192L << 30;
+
     private final ClusterTrust trust;
 
     /** The authority of this node's certificate before the handshake. */
@@ -27,6 +34,7 @@ public final class NodeConnection {
 
     private final AtomicReference<@Nullable X509Certificate> peer = new AtomicReference<>();
     private final AtomicInteger carriers = new AtomicInteger();
+    private final AtomicLong carried = new AtomicLong();
     private final CompletableFuture<Void> cut = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile @Nullable Runnable retirement;
@@ -64,6 +72,7 @@ public final class NodeConnection {
 
     void carriedBy(Channel channel) {
         channel.attr(OF_CHANNEL).set(this);
+        channel.pipeline().addFirst(new TrafficCounter(this));
         CompletableFuture<Void> closed = new CompletableFuture<>();
         channel.closeFuture().addListener(_ -> closed.complete(null));
         carriedBy(() -> closeAtOnce(channel), closed);
@@ -75,7 +84,23 @@ public final class NodeConnection {
         (first == null ? channel : first).close();
     }
 
-    /** Has {@link ClusterTls#replaceConnections} run an action, which must not block, and after which the connection ends without failing a request. */
+    /** Counts bytes of either direction, and retires the connection when that has worn its keys. */
+    public void carried(long bytes) {
+        long total = carried.addAndGet(bytes);
+        Runnable action = retirement;
+        if (total >= WORN_BYTES && total - bytes < WORN_BYTES && action != null) {
+            action.run();
+        }
+    }
+
+    public boolean isWorn() {
+        return carried.get() >= WORN_BYTES;
+    }
+
+    /**
+     * Names the action after which the connection ends without failing a request. It must not block, and runs when the keys are worn or
+     * {@link ClusterTls#replaceConnections} asks for it.
+     */
     public void retireBy(Runnable action) {
         retirement = action;
     }

@@ -17,7 +17,7 @@ final class NodeConnections {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConnections.class);
 
     private final Supplier<NodeIdentity> identity;
-    private final Set<NodeConnection> open = ConcurrentHashMap.newKeySet();
+    final Set<NodeConnection> open = ConcurrentHashMap.newKeySet();
 
     NodeConnections(Supplier<NodeIdentity> identity) {
         this.identity = identity;

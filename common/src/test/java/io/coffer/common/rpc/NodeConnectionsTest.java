@@ -230,6 +230,22 @@ final class NodeConnectionsTest {
     }
 
     @Test
+    void aConnectionIsReplacedWhenItsKeysAreWorn() throws Exception {
+        ManagedChannel channel = channel(caller, serve(server.tls().server()));
+        Iterator<HealthCheckResponse> stream = watch(channel);
+        WornKeys.leave(caller.tls(), 10_000);
+
+        assertThatThrownBy(() -> {
+                    for (int message = 0; message < 1000; message++) {
+                        assertThatTheLastStreamRuns(stream);
+                    }
+                })
+                .hasMessageStartingWith("UNAVAILABLE");
+
+        assertThatTheLastStreamRuns(watch(channel));
+    }
+
+    @Test
     void aConnectionIsReplacedUntilBothSidesHaveShownTheirNewCertificates() throws Exception {
         ManagedChannel channel = channel(caller, serve(server.tls().server()));
         caller.present();

@@ -11,6 +11,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
+import io.coffer.common.chunk.wire.Distance;
 import io.coffer.common.chunk.wire.FrameReceiver;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.Lane;
@@ -80,6 +81,7 @@ final class ServerConnection implements FrameReceiver {
     private long heardNanos = System.nanoTime();
 
     private volatile @Nullable NodeId greetedAs;
+    private volatile boolean far;
     private volatile boolean draining;
     private volatile boolean closed;
 
@@ -111,6 +113,10 @@ final class ServerConnection implements FrameReceiver {
 
     long number() {
         return number;
+    }
+
+    boolean isFar() {
+        return far;
     }
 
     /** Takes no new requests. */
@@ -224,6 +230,7 @@ final class ServerConnection implements FrameReceiver {
             becomeLane(hello, node);
         } else {
             greeted = true;
+            far = Distance.of(channel).isPositive();
             number = service.lanes().addOwner(node);
             send(
                     0,

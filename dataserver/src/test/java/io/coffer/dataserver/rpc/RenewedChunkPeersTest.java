@@ -12,6 +12,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.rpc.RenewedNode;
 import io.coffer.common.rpc.TestAuthority;
+import io.coffer.common.rpc.WornKeys;
 import io.coffer.dataserver.chunk.OpenStore;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -113,6 +114,26 @@ final class RenewedChunkPeersTest {
             assertThat(steps.get(1, TimeUnit.MINUTES)).isTrue();
             store.called = wire.chunks();
             assertThat(store.get(store.address(2), LONG.length)).isEqualTo(LONG);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IN_FRAMES,true", "IN_FRAMES,false", "ON_LANES,true", "ON_LANES,false"})
+    void aConnectionEndsAfterTheTransferThatWearsOutItsKeys(Bodies bodies, boolean writes) throws Exception {
+        try (Wire wire = connect(bodies)) {
+            store.called = wire.chunks();
+            store.put(store.address(3), LONG);
+            WornKeys.leave(caller.tls(), LONG.length + HALF);
+            assertThat(WornKeys.areInUse(caller.tls())).isFalse();
+
+            if (writes) {
+                finish(halfWritten(wire));
+            } else {
+                assertThat(store.get(store.address(1), LONG.length)).isEqualTo(LONG);
+            }
+
+            await().until(() -> wire.metric(bodies == Bodies.IN_FRAMES ? "connections" : "lanes") == 1);
+            assertThat(store.get(store.address(3), LONG.length)).isEqualTo(LONG);
         }
     }
 

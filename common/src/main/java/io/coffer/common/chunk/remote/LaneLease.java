@@ -25,9 +25,11 @@ final class LaneLease {
         return lane;
     }
 
-    /** Returns a lane in which no byte is left. */
+    /** Returns a lane in which no byte is left. One with worn keys is closed, and the next request opens another. */
     void giveBack() {
-        if (!over.getAndSet(true)) {
+        if (lane.isWorn()) {
+            discard();
+        } else if (!over.getAndSet(true)) {
             pool.giveBack(number, lane);
         }
     }

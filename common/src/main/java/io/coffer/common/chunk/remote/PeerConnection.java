@@ -5,6 +5,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
+import io.coffer.common.chunk.wire.Distance;
 import io.coffer.common.chunk.wire.FrameReceiver;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
@@ -18,6 +19,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,6 +63,7 @@ final class PeerConnection implements FrameReceiver {
     private volatile long usedNanos = System.nanoTime() - ChunkClientLimits.IN_USE.toNanos();
     private volatile ChunkMessages.Welcome welcome = ChunkMessages.Welcome.getDefaultInstance();
     private volatile boolean reachesFiles;
+    private volatile Duration distance = Duration.ZERO;
 
     private volatile @Nullable String closed;
     private volatile boolean silent;
@@ -203,6 +206,11 @@ final class PeerConnection implements FrameReceiver {
         return reachesFiles;
     }
 
+    /** See {@link Distance#of}. */
+    Duration distance() {
+        return distance;
+    }
+
     /** A host talks to itself from the address it talks to. */
     private boolean isSameHost() {
         return channel.localAddress() instanceof InetSocketAddress here
@@ -341,6 +349,7 @@ final class PeerConnection implements FrameReceiver {
         }
         this.welcome = welcome;
         reachesFiles = isSameHost();
+        distance = Distance.of(channel);
         if (SocketLane.suits(channel)) {
             lanes.enable(welcome.getNumber());
         }

@@ -150,6 +150,12 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         return new RemoteChunkRun(connection, lane, tag, reading(tag, chunk, offset, length));
     }
 
+    @Override
+    public Duration distance() {
+        PeerConnection connection = shared.ifConnected();
+        return connection == null ? Duration.ZERO : connection.distance();
+    }
+
     private boolean readsFiles(PeerConnection connection) {
         return client.options().readsFiles() && connection.reachesFiles();
     }

@@ -21,6 +21,11 @@ public interface Lane extends AutoCloseable {
     /** Completes when a write can go on, or the lane is closed. */
     CompletableFuture<Void> writable();
 
+    /** Whether its TLS keys have protected so many bytes that it must take no further request. */
+    default boolean isWorn() {
+        return false;
+    }
+
     /** Completes when either side has closed the lane. */
     CompletableFuture<Void> closed();
 

@@ -17,10 +17,9 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SocketChannel;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,15 +31,6 @@ public final class SocketLane implements Lane, EpollIoHandle {
 
     private static final int SOL_SOCKET = 1;
     private static final int SO_RCVLOWAT = 18;
-    private static final int IPPROTO_TCP = 6;
-    private static final int TCP_WINDOW_CLAMP = 10;
-
-    /** Linux doubles it, to the window of a write in frames. A longer backlog would delay the commit on a slow disk. */
-    private static final int BUFFER_BYTES = 512 << 10;
-
-    private static final int UNSENT_BYTES = 256 << 10;
-
-    private static final boolean BUFFER_IS_GRANTED = isBufferGranted();
 
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -72,12 +62,8 @@ public final class SocketLane implements Lane, EpollIoHandle {
             throw new ClosedChannelException();
         }
         // Without lingering, a close reaches even a peer that has stopped reading.
-        epoll.config().setAutoRead(false).setKeepAlive(true).setSoLinger(0).setTcpNotSentLowAt(UNSENT_BYTES);
-        if (BUFFER_IS_GRANTED) {
-            epoll.config().setReceiveBufferSize(BUFFER_BYTES);
-            // A fixed buffer ends Linux's tuning, which would leave the window at its initial 64 KiB.
-            new Socket(epoll.fd().intValue()).setIntOpt(IPPROTO_TCP, TCP_WINDOW_CLAMP, 2 * BUFFER_BYTES);
-        }
+        epoll.config().setAutoRead(false).setKeepAlive(true).setSoLinger(0);
+        LaneBuffers.size(epoll, Distance.of(channel).isPositive());
         SocketLane lane =
                 new SocketLane(new Socket(Descriptors.duplicate(epoll.fd().intValue())));
         lane.watch(((IoEventLoop) channel.eventLoop()).register(lane).getNow());
@@ -86,7 +72,7 @@ public final class SocketLane implements Lane, EpollIoHandle {
             connection.carriedBy(lane::close, lane.closed());
         }
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        return tls == null || plain ? lane : new TlsLane(lane, tls.engine());
+        return tls == null || plain ? lane : new TlsLane(lane, tls.engine(), Objects.requireNonNull(connection));
     }
 
     /** Closes a channel that was taken over, without telling its peer. */
@@ -97,16 +83,6 @@ public final class SocketLane implements Lane, EpollIoHandle {
             }
             channel.close();
         });
-    }
-
-    /** Linux cuts a requested size to {@code net.core.rmem_max}, which is often too little. Its own tuning is better then. */
-    private static boolean isBufferGranted() {
-        try (SocketChannel probe = SocketChannel.open()) {
-            probe.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES);
-            return probe.getOption(StandardSocketOptions.SO_RCVBUF) >= BUFFER_BYTES;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private synchronized void watch(@Nullable IoRegistration made) throws IOException {

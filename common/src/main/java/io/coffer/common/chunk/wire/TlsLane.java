@@ -1,5 +1,6 @@
 package io.coffer.common.chunk.wire;
 
+import io.coffer.common.rpc.NodeConnection;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ final class TlsLane implements Lane {
     private static final int BUFFER_BYTES = FrameType.MAX_BODY_BYTES + RECORD_BYTES;
 
     private final Lane socket;
+    private final NodeConnection connection;
 
     /** Guarded by this, as is all that follows. */
     private final SSLEngine engine;
@@ -24,8 +26,9 @@ final class TlsLane implements Lane {
     private final HeldBuffer unsent = new HeldBuffer(BUFFER_BYTES);
     private boolean released;
 
-    TlsLane(Lane socket, SSLEngine engine) {
+    TlsLane(Lane socket, SSLEngine engine, NodeConnection connection) {
         this.socket = socket;
+        this.connection = connection;
         this.engine = ReferenceCountUtil.retain(engine);
         var _ = socket.closed().thenRun(this::release);
     }
@@ -37,6 +40,7 @@ final class TlsLane implements Lane {
         decrypt(records, target);
         for (boolean more = true; more && target.hasRemaining(); ) {
             socket.read(records.clear());
+            connection.carried(records.position());
             more = !records.hasRemaining();
             decrypt(records.flip(), target);
         }
@@ -62,6 +66,7 @@ final class TlsLane implements Lane {
             while (source.hasRemaining() && records.remaining() >= RECORD_BYTES) {
                 requireProgress(engine.wrap(source, records));
             }
+            connection.carried(records.position());
             sent = socket.write(records.flip());
         }
         if (sent) {
@@ -91,6 +96,11 @@ final class TlsLane implements Lane {
     @Override
     public CompletableFuture<Void> writable() {
         return socket.writable();
+    }
+
+    @Override
+    public boolean isWorn() {
+        return connection.isWorn();
     }
 
     @Override

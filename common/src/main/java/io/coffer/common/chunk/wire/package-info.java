@@ -1,7 +1,7 @@
 /**
  * The frames, lanes, limits and messages of the chunk transport.
  *
- * <p>May use: Netty, protobuf.
+ * <p>May use: Netty, protobuf, java.nio.file.
  */
 @NullMarked
 package io.coffer.common.chunk.wire;

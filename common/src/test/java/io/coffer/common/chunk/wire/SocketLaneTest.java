@@ -7,6 +7,7 @@ import io.coffer.common.net.EventLoops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.Socket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,16 +21,38 @@ final class SocketLaneTest {
     private static final int IPPROTO_TCP = 6;
     private static final int TCP_WINDOW_CLAMP = 10;
 
+    private static Channel connect(ServerSocket server) throws InterruptedException {
+        return new Bootstrap()
+                .group(EventLoops.CHUNKS.group())
+                .channel(EventLoops.CHUNKS.transport().client())
+                .handler(new ChannelInboundHandlerAdapter())
+                .connect(server.getLocalSocketAddress())
+                .sync()
+                .channel();
+    }
+
+    @Test
+    void linuxTunesTheReceiveBufferOfADistantLane() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            EpollSocketChannel channel = (EpollSocketChannel) connect(server);
+            try {
+                int receive = channel.config().getReceiveBufferSize();
+                int send = channel.config().getSendBufferSize();
+
+                LaneBuffers.size(channel, true);
+
+                assertThat(channel.config().getReceiveBufferSize()).isEqualTo(receive);
+                assertThat(channel.config().getSendBufferSize()).isGreaterThanOrEqualTo(send);
+            } finally {
+                channel.close().sync();
+            }
+        }
+    }
+
     @Test
     void theReceiveWindowMayFillAFixedBuffer() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Channel channel = new Bootstrap()
-                    .group(EventLoops.CHUNKS.group())
-                    .channel(EventLoops.CHUNKS.transport().client())
-                    .handler(new ChannelInboundHandlerAdapter())
-                    .connect(server.getLocalSocketAddress())
-                    .sync()
-                    .channel();
+            Channel channel = connect(server);
             try (Lane lane = channel.eventLoop()
                     .submit(() -> SocketLane.takeOver(channel, true))
                     .get()) {

@@ -14,9 +14,12 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.TrustManager;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelDuplexHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelPromise;
 import org.apache.ratis.thirdparty.io.netty.channel.SingleThreadEventLoop;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
@@ -99,6 +102,7 @@ final class RaftTls extends SslContext {
                 ChannelHandlerContext belowTls = channel.pipeline().context(handler);
                 channel.closeFuture().addListener(_ -> closed.complete(null));
                 connection.carriedBy(belowTls::close, closed);
+                channel.pipeline().addFirst(new TrafficCounter(connection));
                 return;
             }
         }
@@ -106,6 +110,33 @@ final class RaftTls extends SslContext {
         engine.closeOutbound();
         closed.complete(null);
         connection.carriedBy(() -> {}, closed);
+    }
+
+    /** Reports the bytes of both directions of a channel to its connection. */
+    private static final class TrafficCounter extends ChannelDuplexHandler {
+        private final NodeConnection connection;
+
+        TrafficCounter(NodeConnection connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            count(message);
+            context.fireChannelRead(message);
+        }
+
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            count(message);
+            context.write(message, promise);
+        }
+
+        private void count(Object message) {
+            if (message instanceof ByteBuf bytes) {
+                connection.carried(bytes.readableBytes());
+            }
+        }
     }
 
     @Override

@@ -12,9 +12,12 @@ import static org.awaitility.Awaitility.await;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.ClusterTls;
+import io.coffer.common.rpc.NodeConnection;
 import io.coffer.common.rpc.RenewedNode;
 import io.coffer.common.rpc.StubbornCaller;
 import io.coffer.common.rpc.TestAuthority;
+import io.coffer.common.rpc.WornKeys;
 import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.Groups;
@@ -30,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -142,6 +146,22 @@ final class RenewedPeersTest {
         awaitEntriesOnTheLink();
         assertThat(get(nodes.get(1).group(DATA).orElseThrow(), "key-" + written))
                 .isEqualTo("etag-" + written);
+    }
+
+    @Test
+    void aLinkIsReplacedWhenItsKeysAreWorn() throws Exception {
+        start();
+        ClusterTls follower = identities.get(1).tls();
+        long left = relays.get(1).linkBytes.get() + 4L * LARGE;
+        WornKeys.leave(identities.getFirst().tls(), left);
+        Set<NodeConnection> before = WornKeys.connections(follower);
+
+        for (long bytes = 0; bytes < left; bytes += LARGE) {
+            write(LARGE).join();
+        }
+
+        await().until(() -> !WornKeys.connections(follower).containsAll(before));
+        awaitEntriesOnTheLink();
     }
 
     @ParameterizedTest
