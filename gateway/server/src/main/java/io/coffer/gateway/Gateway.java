@@ -425,11 +425,9 @@ public final class Gateway implements Measured {
         return features.inspection.peers();
     }
 
-    /** Whether slow downloads hold buffers or request slots that others need. */
+    /** Whether slow downloads hold request slots that others need. */
     public boolean isShortForDownloads() {
-        return store.reader.isShortOfBuffers()
-                || api.s3.isShortOfDownloads()
-                || api.serving.visits().isShortOfDownloads();
+        return api.s3.isShortOfDownloads() || api.serving.visits().isShortOfDownloads();
     }
 
     /** Returns the S3 error documents for requests that are not valid HTTP. */

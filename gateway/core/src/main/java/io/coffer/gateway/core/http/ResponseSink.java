@@ -22,6 +22,16 @@ public interface ResponseSink extends AutoCloseable {
      */
     void write(PooledBuffer buffer) throws IOException;
 
+    /**
+     * Like {@link #write(PooledBuffer)}, for bytes that the caller can read again. If the client pauses, the buffer is released without waiting for it.
+     *
+     * @return the number of bytes at the buffer's end that were not sent
+     */
+    default int offer(PooledBuffer buffer) throws IOException {
+        write(buffer);
+        return 0;
+    }
+
     /** Sends bytes that don't change any more (not copied). */
     void write(ByteBuffer bytes) throws IOException;
 

@@ -70,6 +70,11 @@ final class JoinedSink implements AutoCloseable {
         }
 
         @Override
+        public int offer(PooledBuffer buffer) throws IOException {
+            return whole.offer(buffer);
+        }
+
+        @Override
         public void write(ByteBuffer bytes) throws IOException {
             whole.write(bytes);
         }

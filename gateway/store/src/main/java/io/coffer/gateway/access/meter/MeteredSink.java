@@ -25,20 +25,36 @@ final class MeteredSink implements ResponseSink {
 
     @Override
     public void write(PooledBuffer buffer) throws IOException {
+        pass(buffer, false);
+    }
+
+    @Override
+    public int offer(PooledBuffer buffer) throws IOException {
+        return pass(buffer, true);
+    }
+
+    /** Returns the number of bytes that were offered in vain. */
+    private int pass(PooledBuffer buffer, boolean offered) throws IOException {
         charge.endTurn();
         int bytes = buffer.buffer().remaining();
         List<Throttle> limits = charge.outbound();
         if (Charge.sliceBytes(limits, bytes) < bytes) {
             write(copyAndRelease(buffer));
-            return;
+            return 0;
         }
         List<Throttle> owed = Charge.takeAvailable(limits, bytes);
-        if (owed.isEmpty()) {
-            sink.write(buffer);
-            charge.sent(bytes);
-        } else {
+        if (!owed.isEmpty()) {
             send(copyAndRelease(buffer), owed);
+            return 0;
         }
+        int unsent = 0;
+        if (offered) {
+            unsent = sink.offer(buffer);
+        } else {
+            sink.write(buffer);
+        }
+        charge.sent(bytes - unsent);
+        return unsent;
     }
 
     private static ByteBuffer copyAndRelease(PooledBuffer buffer) {

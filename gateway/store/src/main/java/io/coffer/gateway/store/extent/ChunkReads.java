@@ -43,6 +43,9 @@ final class ChunkReads {
     private static final Duration WAIT_MEMORY = Duration.ofSeconds(10);
     private static final int WAIT_FACTOR = 4;
 
+    /** A request and TCP's slow start need so many round trips to bring one piece. */
+    private static final int TRIPS_PER_PIECE = 6;
+
     /** For each disk, the longest recent wait of a read that began or followed a run. */
     private final Map<DiskId, Wait> waits = new ConcurrentHashMap<>();
 
@@ -164,7 +167,13 @@ final class ChunkReads {
                 longest = Math.max(longest, wait.nanosAt(now));
             }
         }
-        return Duration.ofNanos(Math.clamp(WAIT_FACTOR * longest, least.toNanos(), LONGEST_QUEUE.toNanos()));
+        return Duration.ofNanos(Math.clamp(WAIT_FACTOR * longest, least.toNanos(), LONGEST_QUEUE.toNanos()))
+                .plus(asked == null ? Duration.ZERO : distance(asked).multipliedBy(TRIPS_PER_PIECE));
+    }
+
+    /** The round trip to a distant place, or zero. */
+    Duration distance(ReadOrder.Copy copy) {
+        return places.stores().of(copy.place().node()).map(ChunkStore::distance).orElse(Duration.ZERO);
     }
 
     /** Fills the target if the place is in another process on this host and has the bytes in the page cache. */

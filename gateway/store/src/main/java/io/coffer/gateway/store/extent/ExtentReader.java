@@ -19,6 +19,8 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.placement.ReadOrder;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -102,6 +104,20 @@ public final class ExtentReader {
         }
         return new ExtentRuns(
                 reads, first.of(), inVolume(volume, first), order(map, volume, first.of(), steadyTurn(volume, first)));
+    }
+
+    /** The longest round trip to the places that a range's slice is read from, or zero if all are near. */
+    public Duration distance(ExtentRange range) throws RequestException {
+        ClusterMap map = places.maps().get();
+        Volume volume = map.volumes().get(range.of().volume());
+        if (volume == null) {
+            return Duration.ZERO;
+        }
+        return order(map, volume, range.of(), steadyTurn(volume, range)).stream()
+                .limit(volume.scheme().readQuorum() == 1 ? 1 : volume.scheme().layout().width())
+                .map(reads::distance)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     /** Widens a range of an encrypted extent's tags to all the tags that the same reads can bring: under a code, those in the same cells. */

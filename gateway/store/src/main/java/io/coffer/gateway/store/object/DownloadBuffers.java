@@ -34,7 +34,7 @@ final class DownloadBuffers {
     }
 
     /** Whether the next buffer can't be lent to a client. */
-    boolean isShort() {
+    private boolean isShort() {
         return pool.free() <= kept() + 1;
     }
 

@@ -26,6 +26,12 @@ final class ObjectPieces implements AutoCloseable {
 
     private static final int ANNOUNCED_RUNS = 8;
 
+    /** The runs of a distant slice are asked for when it begins within so many bytes. */
+    private static final long PREPARED_BYTES = 16 << 20;
+
+    /** A client may ask for everything and take little, so it must first have read this much. */
+    private static final long BYTES_BEFORE_PREPARING = 1 << 20;
+
     private final long length;
     private final MoreRuns more;
     private final ReadLease lease;
@@ -43,6 +49,9 @@ final class ObjectPieces implements AutoCloseable {
 
     /** The position in the read up to which the extents were announced. */
     private long announced;
+
+    /** The position in the read of the last slice that was considered for an early start. */
+    private long prepared;
 
     private int mostBytes = BufferPool.DEFAULT_DATA_BYTES;
 
@@ -90,6 +99,7 @@ final class ObjectPieces implements AutoCloseable {
         if (ahead.hasWaited()) {
             announce();
         }
+        prepareNext();
         DataRun run = runs.get(nextRun);
         Piece piece;
         try {
@@ -117,6 +127,28 @@ final class ObjectPieces implements AutoCloseable {
             inRun = 0;
         }
         return piece;
+    }
+
+    /** Has distant nodes begin to send the next slice, so that its round trips pass while this one is read. */
+    private void prepareNext() throws RequestException {
+        long start = done - inRun + runs.get(nextRun).length();
+        if (start > prepared
+                && inRun > 0
+                && done >= BYTES_BEFORE_PREPARING
+                && start - done <= PREPARED_BYTES
+                && nextRun + 1 < runs.size()
+                && runs.get(nextRun + 1) instanceof DataRun.ExtentRun(ExtentSlice slice)
+                && !slice.isCompressed()
+                && !ahead.isStalled()) {
+            prepared = start;
+            PieceLayout first = PieceLayout.at(slice, 0, BufferPool.DEFAULT_DATA_BYTES, false);
+            if (ahead.isFar(first.stored()) && ahead.prepareRuns(first.stored()) && first.tags() != null) {
+                ExtentRange tags = ahead.withNeighbouringTags(first.tags());
+                if (sealed != null && !sealed.isCached(tags)) {
+                    ahead.prepareTags(tags);
+                }
+            }
+        }
     }
 
     /** Keeps further disks busy. The distance grows with the bytes that were read, because a client may ask for everything and take little. */
@@ -163,12 +195,22 @@ final class ObjectPieces implements AutoCloseable {
         int excess = bytes.remaining() - mostBytes;
         if (excess > 0 && latest instanceof Piece.Pooled) {
             bytes.limit(bytes.limit() - excess);
-            if (inRun == 0) {
-                inRun = runs.get(--nextRun).length();
-            }
-            inRun -= excess;
-            done -= excess;
+            rewind(excess);
         }
+    }
+
+    /** Notes that the client has paused before the last bytes of the latest piece. They will be read again, as will all that was read ahead. */
+    void pauseBefore(int unsent) {
+        rewind(unsent);
+        ahead.drop();
+    }
+
+    private void rewind(int bytes) {
+        if (inRun == 0) {
+            inRun = runs.get(--nextRun).length();
+        }
+        inRun -= bytes;
+        done -= bytes;
     }
 
     /** During a long download an extent may have been coded, converted or packed, and then deleted. The bytes of a restored copy are in their tier too. */
@@ -218,6 +260,9 @@ final class ObjectPieces implements AutoCloseable {
     private PooledBuffer read(PieceLayout piece) throws RequestException, IOException {
         ExtentSlice slice = piece.stored().of();
         if (piece.tags() != null) {
+            if (piece.stored().isOneOfMany() && ahead.isFar(piece.stored())) {
+                ahead.prepareRuns(piece.stored());
+            }
             loadTags(ahead.withNeighbouringTags(piece.tags()));
         }
         PooledBuffer buffer = read(piece.stored());
@@ -236,7 +281,10 @@ final class ObjectPieces implements AutoCloseable {
     }
 
     private void loadTags(ExtentRange range) throws RequestException, IOException {
-        if (!sealed().recallTags(range)) {
+        ByteBuffer early = ahead.preparedTags(range);
+        if (early != null) {
+            sealed().keepTags(range, early);
+        } else if (!sealed().recallTags(range)) {
             try (PooledBuffer tags = read(range)) {
                 sealed().keepTags(range, tags.buffer());
             }

@@ -66,11 +66,6 @@ public final class ObjectReader {
         return extents;
     }
 
-    /** Whether slow downloads hold so many buffers that others have to do with few. */
-    public boolean isShortOfBuffers() {
-        return buffers.isShort();
-    }
-
     /**
      * The bytes that {@code found} covers, with their first piece read already.
      *

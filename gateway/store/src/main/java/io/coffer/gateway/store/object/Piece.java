@@ -9,7 +9,8 @@ import java.nio.ByteBuffer;
 sealed interface Piece extends AutoCloseable {
     ByteBuffer bytes();
 
-    void send(ResponseSink sink) throws IOException;
+    /** Returns the number of bytes at its end that were not sent, because the client has paused. */
+    int send(ResponseSink sink) throws IOException;
 
     @Override
     void close();
@@ -17,8 +18,9 @@ sealed interface Piece extends AutoCloseable {
     /** Bytes that are kept in metadata. */
     record Inline(ByteBuffer bytes) implements Piece {
         @Override
-        public void send(ResponseSink sink) throws IOException {
+        public int send(ResponseSink sink) throws IOException {
             sink.write(bytes);
+            return 0;
         }
 
         @Override
@@ -33,8 +35,8 @@ sealed interface Piece extends AutoCloseable {
         }
 
         @Override
-        public void send(ResponseSink sink) throws IOException {
-            sink.write(buffer);
+        public int send(ResponseSink sink) throws IOException {
+            return sink.offer(buffer);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -10,6 +11,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentRange;
 import io.coffer.gateway.store.extent.ExtentReader;
 import io.coffer.gateway.store.extent.ExtentRuns;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,8 +36,16 @@ final class ReadAhead {
     /** Ranges that are asked for beyond the current one. The cells of a row that is read as a whole may exceed it. */
     static final int DEPTH = 4;
 
-    /** Ranges that are planned: enough to see a whole row of the widest code behind those. */
-    private static final int PLANNED = DEPTH + 1 + ProtectionScheme.MAX_DATA;
+    /** From distant nodes, one range is asked for in each such part of the round trip, up to {@link #MAX_DEPTH}. That carries 500 MB/s. */
+    private static final Duration TIME_PER_RANGE = Duration.ofNanos(500_000);
+
+    static final int MAX_DEPTH = 32;
+
+    /** Runs lose their lanes when they are not read for so long. */
+    static final Duration PAUSE = ChunkClientOptions.DEFAULT.readTimeout();
+
+    /** After a pause, so many ranges are read before runs are asked for again. The client's socket may take nearly as many without the client. */
+    static final int RANGES_AFTER_PAUSE = 16;
 
     /** A read that takes longer has probably waited for a disk that seeks. */
     private static final Duration SEEK = Duration.ofMillis(5);
@@ -50,6 +60,21 @@ final class ReadAhead {
 
     private boolean waited;
     private @Nullable ExtentRuns runs;
+
+    /** The runs that were asked for ahead of their stretch. */
+    private @Nullable ExtentRuns following;
+
+    private int rangesUntilRuns;
+
+    /** The depth for the slice that was last measured. */
+    private int depth = DEPTH;
+
+    private @Nullable ExtentSlice measured;
+
+    /** Tags that were asked for ahead of their slice. They are copied to the heap, so they hold no buffer. */
+    private @Nullable EarlyTags tags;
+
+    private record EarlyTags(ExtentRange range, CompletableFuture<@Nullable ByteBuffer> bytes) {}
 
     /**
      * A range that was asked for early.
@@ -77,6 +102,16 @@ final class ReadAhead {
      */
     PooledBuffer read(ExtentRange range, Plan plan, boolean underWay) throws ChunkException, RequestException {
         long begun = share.nanos();
+        if (underWay && begun - lastReadNanos > PAUSE.toNanos()) {
+            close();
+            rangesUntilRuns = RANGES_AFTER_PAUSE;
+        } else if (rangesUntilRuns > 0) {
+            rangesUntilRuns--;
+        }
+        if (following != null && following.spans(range)) {
+            turnTo(following);
+            following = null;
+        }
         PooledBuffer buffer = isBrought(range) || isQueued(range) ? null : extents.readNearby(range);
         if (buffer != null) {
             drop();
@@ -94,13 +129,66 @@ final class ReadAhead {
 
     /** Runs are asked for once in each stretch. */
     private void openRuns(ExtentRange range) throws RequestException {
-        if (!range.isBehindSlice() && (runs == null || !runs.spans(range))) {
+        if (!range.isBehindSlice() && rangesUntilRuns == 0 && (runs == null || !runs.spans(range))) {
             closeRuns();
-            runs = extents.openRuns(range);
-            if (runs != null && !runs.isEmpty()) {
-                drop();
-            }
+            turnTo(extents.openRuns(range));
         }
+    }
+
+    private void turnTo(@Nullable ExtentRuns opened) {
+        closeRuns();
+        runs = opened;
+        if (opened != null && !opened.isEmpty()) {
+            drop();
+        }
+    }
+
+    /** Whether a range's slice is so far away that round trips should overlap. */
+    boolean isFar(ExtentRange range) throws RequestException {
+        return depthFor(range) > DEPTH;
+    }
+
+    private int depthFor(ExtentRange range) throws RequestException {
+        if (!range.of().equals(measured)) {
+            depth = Math.clamp(extents.distance(range).dividedBy(TIME_PER_RANGE), DEPTH, MAX_DEPTH);
+            measured = range.of();
+        }
+        return depth;
+    }
+
+    /** Asks for the runs that begin with a range, which will be read soon. Returns false if none are to be expected. */
+    boolean prepareRuns(ExtentRange first) throws RequestException {
+        if (rangesUntilRuns > 0 || runs != null && runs.spans(first)) {
+            return false;
+        }
+        if (following == null || !following.spans(first)) {
+            closeFollowing();
+            following = extents.openRuns(first);
+        }
+        return following != null && !following.isEmpty();
+    }
+
+    /** Asks for the tags that {@link #preparedTags} will give. */
+    void prepareTags(ExtentRange range) {
+        EarlyTags early = new EarlyTags(range, new CompletableFuture<>());
+        tags = early;
+        inBackground(() -> {
+            try (PooledBuffer read = extents.read(range)) {
+                early.bytes().complete(ByteBuffer.allocate(range.length()).put(read.buffer()).flip());
+            } catch (ChunkException | RequestException e) {
+                LOG.debug("{} could not be read ahead: {}", range, e.getMessage());
+            } finally {
+                early.bytes().complete(null);
+            }
+        });
+    }
+
+    /** Waits for tags that were asked for early. Returns null if the caller has to read them. */
+    @Nullable
+    ByteBuffer preparedTags(ExtentRange range) {
+        EarlyTags early = tags;
+        tags = null;
+        return early != null && early.range().equals(range) ? early.bytes().join() : null;
     }
 
     private boolean isBrought(ExtentRange range) {
@@ -124,9 +212,17 @@ final class ReadAhead {
         }
     }
 
-    /** Ends the transfer, on its own thread. */
+    private void closeFollowing() {
+        if (following != null) {
+            following.close();
+            following = null;
+        }
+    }
+
+    /** Gives back all that the transfer holds, on its own thread. */
     void close() {
         closeRuns();
+        closeFollowing();
         drop();
     }
 
@@ -148,7 +244,9 @@ final class ReadAhead {
         Early early = asked;
         boolean planned = false;
         try {
-            List<ExtentRange> ranges = withoutRuns(plan.next(PLANNED));
+            int wanted = underWay ? depthFor(range) : DEPTH;
+            // The plan shows a whole row of the widest code behind the wanted ranges.
+            List<ExtentRange> ranges = withoutRuns(plan.next(wanted + 1 + ProtectionScheme.MAX_DATA));
             // A reader that is short of buffers asks for less than was planned, and a slow one would only hold them.
             if (ranges.size() > 1 && ranges.getFirst().equals(range) && !(underWay && isStalled())) {
                 lastReadNanos = share.nanos();
@@ -156,10 +254,10 @@ final class ReadAhead {
                     early = take(range);
                 }
                 if (underWay && (early == null || early.travels() || anyTravels())) {
-                    fill(ranges.subList(1, ranges.size()));
+                    fill(ranges.subList(1, ranges.size()), wanted);
                 } else if (range.isBehindSlice() && !range.isOneOfMany()) {
                     // A short range and its tags take the time of one call.
-                    fill(ranges.subList(1, 2));
+                    fill(ranges.subList(1, 2), 1);
                 }
             }
             planned = true;
@@ -173,11 +271,11 @@ final class ReadAhead {
     }
 
     /** Asks for those of the following ranges that are not in the queue yet, as far as the share allows. */
-    private void fill(List<ExtentRange> following) throws RequestException {
+    private void fill(List<ExtentRange> ranges, int most) throws RequestException {
         int next = queued();
-        while (next < Math.min(DEPTH, following.size())) {
-            int cells = startRow(following.subList(next, following.size()));
-            if (cells == 0 && !startOne(following.get(next))) {
+        while (next < Math.min(most, ranges.size())) {
+            int cells = startRow(ranges.subList(next, ranges.size()));
+            if (cells == 0 && !startOne(ranges.get(next))) {
                 return;
             }
             next += Math.max(1, cells);
@@ -225,10 +323,9 @@ final class ReadAhead {
             started.add(new Early(range, new CompletableFuture<>(), true));
         }
         started.forEach(this::add);
-        Work work = Work.current();
-        Thread.ofVirtual().name("read ahead").start(() -> {
+        inBackground(() -> {
             List<PooledBuffer> buffers = List.of();
-            try (Work.Scope scope = work.enter()) {
+            try {
                 buffers = read.run();
             } catch (ChunkException | RequestException | InterruptedException e) {
                 LOG.debug("{} could not be read ahead: {}", ranges.getFirst(), e.getMessage());
@@ -236,6 +333,15 @@ final class ReadAhead {
                 for (int i = 0; i < started.size(); i++) {
                     started.get(i).bytes().complete(buffers.isEmpty() ? null : buffers.get(i));
                 }
+            }
+        });
+    }
+
+    private static void inBackground(Runnable read) {
+        Work work = Work.current();
+        Thread.ofVirtual().name("read ahead").start(() -> {
+            try (Work.Scope _ = work.enter()) {
+                read.run();
             }
         });
     }

@@ -33,8 +33,11 @@ final class StreamedBody implements S3Response.Body {
             while (piece != null) {
                 pieces.limitTo(sink.pieceBytes());
                 pieces.shorten(piece);
-                piece.send(sink);
-                if (!pieces.atEnd()) {
+                int unsent = piece.send(sink);
+                if (unsent > 0) {
+                    pieces.pauseBefore(unsent);
+                    sink.awaitTaken(() -> 0);
+                } else if (!pieces.atEnd()) {
                     sink.awaitTaken(buffers::onTheirWay);
                 }
                 piece = pieces.next();

@@ -92,6 +92,8 @@ final class MemoryChunkStore implements ChunkStore {
 
     final List<ReadHint> hints = Collections.synchronizedList(new ArrayList<>());
 
+    volatile Duration distance = Duration.ZERO;
+
     /** The disks whose chunks lie in this host's page cache. */
     final Set<DiskId> cached = ConcurrentHashMap.newKeySet();
 
@@ -137,6 +139,11 @@ final class MemoryChunkStore implements ChunkStore {
         public void close() {
             closed = true;
         }
+    }
+
+    @Override
+    public Duration distance() {
+        return distance;
     }
 
     @Override

@@ -296,10 +296,10 @@ class ObjectDataTest extends ObjectDataFixture {
             }
         }
         assertThat(stalled.getFirst().lent).isNotEmpty();
-        assertThat(reader.isShortOfBuffers()).isTrue();
+        assertThat(buffers.free()).isLessThanOrEqualTo(2);
         assertThat(read(open, 77, bytes.length - 77)).isEqualTo(Arrays.copyOfRange(bytes, 77, bytes.length));
         assertThat(read(sealed, 77, bytes.length - 77, keys())).isEqualTo(Arrays.copyOfRange(bytes, 77, bytes.length));
         stalled.forEach(StalledClient::close);
-        assertThat(reader.isShortOfBuffers()).isFalse();
+        assertThat(buffers.inUse()).isZero();
     }
 }

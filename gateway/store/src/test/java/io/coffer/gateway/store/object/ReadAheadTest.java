@@ -29,6 +29,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -432,6 +433,87 @@ class ReadAheadTest extends ObjectDataFixture {
             assertThat(source.read()).isEqualTo(ByteBuffer.wrap(content, i * PIECE, PIECE));
         }
         assertThat(store.runs.getFirst().closed).isTrue();
+    }
+
+    @Test
+    void distanceDeepensTheReadAhead() throws Exception {
+        given("replica-1", 20 * PIECE, 20 * PIECE);
+        store.distance = Duration.ofMillis(6);
+
+        pausedAfter(2);
+
+        awaitThat(() -> store.bytesRead.sum() == (2L + 12) * PIECE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30})
+    void onlyDistantNodesAreAskedEarlyForTheNextSlice(int millis) throws Exception {
+        encrypted = true;
+        given("replica-1", 20 * PIECE, 8 * PIECE);
+        assertThat(slices).hasSize(3);
+        members.forEach(member -> store.sendRuns.add(member.disk()));
+        store.distance = Duration.ofMillis(millis);
+
+        SourceBody source = pausedAfter(6);
+
+        int slicesAsked = millis == 0 ? 1 : 2;
+        assertThat(store.runs).hasSize(slicesAsked);
+        awaitThat(() -> store.hints.size() == slicesAsked);
+        assertThat(store.runs.getFirst().lastPatience).hasMillis(250 + 6L * millis);
+        for (int at = 6 * PIECE, length; at < content.length; at += length) {
+            ByteBuffer piece = Objects.requireNonNull(source.read());
+            length = piece.remaining();
+            assertThat(piece).isEqualTo(ByteBuffer.wrap(content, at, length));
+        }
+        assertThat(store.runs).hasSize(3).allMatch(run -> run.unread() == 0);
+        assertThat(store.hints).as("the reads of tags").hasSize(3);
+    }
+
+    @Test
+    void aReaderThatHasPausedGetsRunsAgainOnceItKeepsReading() throws Exception {
+        given("replica-3", 30 * PIECE, 30 * PIECE);
+        members.forEach(member -> store.sendRuns.add(member.disk()));
+        SourceBody source = pausedAfter(2);
+
+        time.advance(ReadAhead.PAUSE.plusMillis(1));
+
+        for (int i = 2; i < 30; i++) {
+            assertThat(source.read()).isEqualTo(ByteBuffer.wrap(content, i * PIECE, PIECE));
+            assertThat(store.runs).hasSize(i < 2 + ReadAhead.RANGES_AFTER_PAUSE ? 1 : 2);
+        }
+        assertThat(store.runs.getLast().unread()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"replica-3,false,false", "replica-3,true,true", "ec-4+2,true,false", "ec-4+2,false,true"})
+    void aClientThatPausesHoldsNoBufferAndLaterGetsTheRest(String scheme, boolean sealed, boolean compress)
+            throws Exception {
+        encrypted = sealed;
+        compressed = compress;
+        given(scheme, 14 * PIECE + 77, 5 * PIECE);
+        store.sendRuns.add(members.getFirst().disk());
+        AtomicInteger pauses = new AtomicInteger();
+        assertDownloads(0, new Client() {
+            private int unsent;
+
+            @Override
+            public int offer(PooledBuffer buffer) {
+                ByteBuffer bytes = buffer.buffer();
+                unsent = Math.min(bytes.remaining(), random.nextInt(2) * random.nextInt(2 * PIECE));
+                bytes.limit(bytes.limit() - unsent);
+                write(buffer);
+                return unsent;
+            }
+
+            @Override
+            public void awaitTaken(LongSupplier most) {
+                if (unsent > 0) {
+                    pauses.incrementAndGet();
+                    awaitThat(() -> pool.inUse() == 0);
+                }
+            }
+        });
+        assertThat(pauses).hasPositiveValue();
     }
 
     @Test

@@ -89,6 +89,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         return output().direct();
     }
 
+    long socketRoom() {
+        return SocketRoom.of(netty().channel());
+    }
+
     /** Runs a task on the event loop; false if that has ended. */
     boolean execute(Runnable task) {
         try {

@@ -225,6 +225,11 @@ final class HttpExchange implements Exchange, Runnable {
         return connection.direct();
     }
 
+    /** See {@link SocketRoom#of}. */
+    long socketRoom() {
+        return connection.socketRoom();
+    }
+
     /** Closes the connection, so that the client cannot mistake a partial response for a whole one. */
     void abort() {
         connection.execute(connection::abort);

@@ -1,7 +1,6 @@
 package io.coffer.gateway.core.http.server;
 
 import io.coffer.common.io.CountedBytes;
-import io.coffer.common.io.PooledBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -49,9 +48,9 @@ final class OutboundPiece implements ChannelFutureListener {
         return new OutboundPiece(bytes, null, sink);
     }
 
-    /** Takes the buffer. */
-    static OutboundPiece of(PooledBuffer buffer, OutboundSink sink) {
-        return new OutboundPiece(buffer.buffer(), buffer::close, sink);
+    /** @param release runs once, when the bytes are no longer needed */
+    static OutboundPiece lent(ByteBuffer bytes, Runnable release, OutboundSink sink) {
+        return new OutboundPiece(bytes, release, sink);
     }
 
     /** Takes one hold on the bytes. */

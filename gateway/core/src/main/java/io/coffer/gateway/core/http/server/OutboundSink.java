@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -24,6 +26,11 @@ final class OutboundSink implements ResponseSink {
     /** Small writes are put together up to this. */
     private static final int BATCH_BYTES = 32 * 1024;
 
+    /** A client that takes nothing for so long has paused. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long FOREVER = Long.MAX_VALUE;
+
     private static final byte[] CRLF = {'\r', '\n'};
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -39,6 +46,9 @@ final class OutboundSink implements ResponseSink {
     private int batchBytes;
     private long written;
     private boolean finished;
+
+    /** The bytes that the socket is known to take without waiting, behind all that were written. */
+    private long room;
 
     /** Whether bytes of the body were handed over. Once none of them is in flight, the head and all earlier answers have been sent too. */
     private boolean bodyBegun;
@@ -70,20 +80,57 @@ final class OutboundSink implements ResponseSink {
 
     @Override
     public void write(PooledBuffer buffer) throws IOException {
+        send(buffer.buffer(), buffer::close);
+    }
+
+    /**
+     * Bytes cannot be taken back from the event loop, so it gets only as many as the socket has room for. Beyond that it gets one short part at a
+     * time, which it copies.
+     */
+    @Override
+    public int offer(PooledBuffer buffer) throws IOException {
+        ByteBuffer bytes = buffer.buffer();
+        if (bodiless || bytes.remaining() <= (bodyBegun ? room : COPIED_BYTES)) {
+            write(buffer);
+            return 0;
+        }
+        AtomicInteger users = new AtomicInteger(1);
+        Runnable release = () -> {
+            if (users.decrementAndGet() == 0) {
+                buffer.close();
+            }
+        };
+        try {
+            while (bytes.hasRemaining() && awaitInFlight(() -> 0, PAUSE_NANOS)) {
+                room = exchange.socketRoom();
+                int count = (int) Math.min(bytes.remaining(), Math.max(room, COPIED_BYTES));
+                ByteBuffer part = bytes.slice(bytes.position(), count);
+                bytes.position(bytes.position() + count);
+                users.incrementAndGet();
+                send(part, release);
+            }
+            return bytes.remaining();
+        } finally {
+            release.run();
+        }
+    }
+
+    /** @param release runs once, when the bytes are no longer needed */
+    private void send(ByteBuffer lent, Runnable release) throws IOException {
         boolean taken = false;
         try {
-            int bytes = buffer.buffer().remaining();
-            if (admit(bytes) && !sendDirectly(buffer.buffer())) {
+            int bytes = lent.remaining();
+            if (admit(bytes) && !sendDirectly(lent)) {
                 if (batchBytes > 0 && bytes <= COPIED_BYTES && batchBytes + bytes > COPIED_BYTES) {
                     submit(false); // by itself it is copied
                 }
-                add(OutboundPiece.of(buffer, this));
+                add(OutboundPiece.lent(lent, release, this));
                 taken = true;
                 submit(false);
             }
         } finally {
             if (!taken) {
-                buffer.close();
+                release.run();
             }
         }
     }
@@ -99,7 +146,7 @@ final class OutboundSink implements ResponseSink {
         if (direct == null || bytes.remaining() <= COPIED_BYTES) {
             return false;
         }
-        awaitInFlight(() -> 0);
+        awaitInFlight(() -> 0, FOREVER);
         try {
             direct.write(bytes);
         } catch (IOException e) {
@@ -152,6 +199,7 @@ final class OutboundSink implements ResponseSink {
             throw new IllegalStateException("more written than the announced " + length + " bytes");
         }
         written += bytes;
+        room -= bytes;
         if (bodiless || bytes == 0) {
             return false;
         }
@@ -164,7 +212,7 @@ final class OutboundSink implements ResponseSink {
             if (batchBytes > 0) {
                 submit(false);
             }
-            await(highWater / 2, () -> highWater / 2);
+            await(highWater / 2, () -> highWater / 2, FOREVER);
         }
         requireClient();
     }
@@ -175,30 +223,39 @@ final class OutboundSink implements ResponseSink {
             "ThreadPriorityCheck") // a virtual thread that never waits would keep its carrier from all other requests
     public void awaitTaken(LongSupplier most) throws IOException {
         if (direct() == null) {
-            awaitInFlight(most);
+            awaitInFlight(most, FOREVER);
         } else {
             Thread.yield();
-            awaitInFlight(() -> 0);
+            awaitInFlight(() -> 0, FOREVER);
         }
     }
 
-    private void awaitInFlight(LongSupplier most) throws IOException {
+    /** Returns whether no more than so many bytes were left in time. */
+    private boolean awaitInFlight(LongSupplier most, long nanos) throws IOException {
         if (!failed && inFlight.get() + batchBytes > most.getAsLong()) {
             if (batchBytes > 0) {
                 submit(false);
             }
-            await(Long.MAX_VALUE, most);
+            await(Long.MAX_VALUE, most, nanos);
         }
         requireClient();
+        return inFlight.get() <= most.getAsLong();
     }
 
     /** @param wake with so many bytes in flight, or less, it is worth to look again */
-    private void await(long wake, LongSupplier most) throws IOException {
+    private void await(long wake, LongSupplier most, long nanos) throws IOException {
+        long begun = System.nanoTime();
         wakeBytes = wake;
         // Set before looking, as done() lowers before it looks: one of the two sees the other.
         waiter = Thread.currentThread();
-        while (!failed && inFlight.get() > most.getAsLong()) {
-            LockSupport.park(this);
+        for (long left = nanos;
+                left > 0 && !failed && inFlight.get() > most.getAsLong();
+                left = nanos - (System.nanoTime() - begun)) {
+            if (nanos == FOREVER) {
+                LockSupport.park(this);
+            } else {
+                LockSupport.parkNanos(this, left);
+            }
             if (Thread.currentThread().isInterrupted()) {
                 close();
                 throw new IOException("interrupted while the client was slow");

@@ -27,8 +27,12 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
@@ -235,6 +239,41 @@ class HttpTlsTest {
             for (int i = 0; i < 40; i++) {
                 assertThat(body[i * 256 * 1024]).isEqualTo((byte) i);
             }
+        }
+        pool.requireNoneInUse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClientThatPausesHoldsNoBufferAndLaterGetsEveryByte(boolean secure) throws Exception {
+        byte[] body = new byte[24 << 20];
+        new SplittableRandom(1).nextBytes(body);
+        BufferPool pool = BufferPool.tracing(256 << 10, 8);
+        CompletableFuture<Integer> heldInThePause = new CompletableFuture<>();
+        ExchangeHandler handler = Handlers.of(exchange -> {
+            try (ResponseSink sink = exchange.begin(new ResponseHead(200, Headers.EMPTY), body.length)) {
+                for (int at = 0; at < body.length; ) {
+                    int length = Math.min(pool.bufferBytes(), body.length - at);
+                    PooledBuffer buffer = pool.tryAcquire().orElseThrow();
+                    buffer.buffer().put(body, at, length).flip();
+                    int unsent = sink.offer(buffer);
+                    at += length - unsent;
+                    if (unsent > 0) {
+                        heldInThePause.complete(pool.inUse());
+                        sink.awaitTaken(() -> 0);
+                    }
+                }
+                sink.finish();
+            }
+        });
+        Optional<TlsIdentity> tls = secure ? Optional.of(identity()) : Optional.empty();
+        try (RunningServer server = RunningServer.of(HttpLimits.DEFAULT, tls, handler, Transport.best());
+                RawClient client = secure ? connect(server) : server.connect()) {
+            client.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
+
+            assertThat(heldInThePause.get(1, TimeUnit.MINUTES)).isZero();
+
+            assertThat(Arrays.mismatch(client.read().body(), body)).isEqualTo(-1);
         }
         pool.requireNoneInUse();
     }
