@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class WriteStream extends ServerStream implements DiskQueue.Task {
     private static final int CREDITS_PER_WINDOW = 4;
 
-    /** The window of a distant caller may grow to this multiple. */
-    private static final int FAR_WINDOWS = 8;
-
     private final ChunkDescriptor descriptor;
     private final int timeoutMillis;
     private final int window;
@@ -358,7 +355,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         long missing = descriptor.length() - allowed.get();
         if (missing > 0 && uncredited >= Math.min(missing, window / CREDITS_PER_WINDOW)) {
             int credit = (int) Math.min(missing, uncredited);
-            credit += widen((int) Math.min(missing - credit, credit));
+            credit += connection.isFar() ? memory.widen((int) Math.min(missing - credit, credit)) : 0;
             uncredited = 0;
             allowed.addAndGet(credit);
             connection.send(
@@ -366,22 +363,6 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
                     FrameType.CREDIT,
                     ChunkMessages.Credit.newBuilder().setBytes(credit).build());
         }
-    }
-
-    /** Adds up to so many bytes to the window of a distant caller, while three quarters of the budget are free. Returns their number. */
-    private synchronized int widen(int most) {
-        int bytes = (int) Math.min(most, (long) FAR_WINDOWS * window - reserved);
-        ChunkService service = connection.service();
-        if (!connection.isFar()
-                || slow
-                || over
-                || bytes <= 0
-                || service.writing().used() > service.options().writeBytes() / 4
-                || !service.writing().tryTake(disk, bytes)) {
-            return 0;
-        }
-        reserved += bytes;
-        return bytes;
     }
 
     private void commitNow(ChunkMessages.Commit commit) throws ChunkException {

@@ -11,6 +11,9 @@ import io.coffer.common.id.DiskId;
  * leave them a reserve.
  */
 final class WriteWindow {
+    /** The window of a distant caller may grow to this multiple. */
+    private static final int MAX_GROWTH = 8;
+
     private enum State {
         AWAITED,
         RESERVED,
@@ -51,6 +54,19 @@ final class WriteWindow {
         return bytes <= ChunkTransport.MAX_SMALL_BYTES
                 ? service.writing().tryTake(disk, bytes)
                 : service.writing().tryTakeLeavingReserve(disk, bytes);
+    }
+
+    /** Adds up to so many bytes to a reserved window, while three quarters of the budget are free. Returns their number. */
+    synchronized int widen(int most) {
+        int more = (int) Math.min(most, MAX_GROWTH * bytes - held);
+        if (state != State.RESERVED
+                || more <= 0
+                || service.writing().used() > service.options().writeBytes() / 4
+                || !service.writing().tryTake(disk, more)) {
+            return 0;
+        }
+        held += more;
+        return more;
     }
 
     /** Counts a piece that arrives without a window: a slow write's, or one that a caller of the previous release has sent early. */
