@@ -52,12 +52,13 @@ public final class Refusals {
             case SEGMENTED_OBJECT -> ContentHeaders.segmented();
             case SIZE_MISMATCH, INVALID_APPEND -> new RequestException(RequestError.INVALID_REQUEST, refused.detail());
             case EXTENT_TOO_OLD -> new RequestException(RequestError.REQUEST_TIMEOUT);
-            // Where there are other metaservers, one with room leads in a moment: SDKs come back for SlowDown.
+            // Where there are other metaservers, one with room leads within about two seconds.
             case NO_SPACE ->
                 refused.isUntilHelped()
                         ? new RequestException(RequestError.INSUFFICIENT_STORAGE, "The disk with the metadata is full.")
                                 .because(refused.detail())
                         : new RequestException(RequestError.SLOW_DOWN, "The disk with the metadata is nearly full.")
+                                .withHeader("Retry-After", "2")
                                 .because(refused.detail());
             case SPLITTING,
                     WRONG_PARTITION,

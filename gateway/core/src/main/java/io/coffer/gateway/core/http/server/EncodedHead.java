@@ -5,9 +5,14 @@ import io.coffer.gateway.core.http.ResponseHead;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /** An encoded response head. The event loop adds Connection, Date and the final empty line. */
 final class EncodedHead {
+    /** The least pause after a 503. An SDK makes three attempts, so its two pauses outlast an election. */
+    private static final long RETRY_AFTER_MILLIS = 1000;
+
     private final byte[] bytes;
     private final int size;
     private final boolean success;
@@ -52,12 +57,29 @@ final class EncodedHead {
                     out.name(header.name()).ascii(": ").value(header.value()).ascii("\r\n");
             }
         }
+        if (head.status() == 503) {
+            out.ascii("x-amz-retry-after: ").number(retryAfterMillis(head)).ascii("\r\n");
+        }
         switch (framing) {
             case LENGTH -> out.ascii("Content-Length: ").number(length).ascii("\r\n");
             case CHUNKED -> out.ascii("Transfer-Encoding: chunked\r\n");
             case NOTHING -> {}
         }
         return new EncodedHead(out.bytes, out.size, head.status() / 100 == 2, close);
+    }
+
+    /**
+     * The AWS SDKs read only this header, and without it they retry within a tenth of a second. They add no jitter to its value, so that is done here.
+     * A handler that knows a longer time says so in {@code Retry-After}.
+     */
+    private static long retryAfterMillis(ResponseHead head) {
+        long least = RETRY_AFTER_MILLIS;
+        for (Header header : head.headers()) {
+            if (header.lowerCaseName().equals("retry-after") && header.value().matches("[0-9]{1,9}")) {
+                least = Math.max(least, TimeUnit.SECONDS.toMillis(Long.parseLong(header.value())));
+            }
+        }
+        return least + ThreadLocalRandom.current().nextLong(RETRY_AFTER_MILLIS);
     }
 
     int size() {
