@@ -24,6 +24,7 @@ import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ProcessLog;
 import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.deploy.observe.StandardStreams;
+import io.coffer.gateway.core.http.server.ListeningPorts;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;
@@ -105,6 +106,7 @@ public final class RoleCommands {
                 return RemovedNodeExit.EXIT_CODE;
             };
             try (StopSignal signal = StopSignal.listen(exitCode)) {
+                signal.passPortsOn();
                 try {
                     serve(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal), signal);
                 } catch (StartException | IOException e) {
@@ -122,6 +124,7 @@ public final class RoleCommands {
                 throws StartException, IOException, InterruptedException {
             P process = start(config, environment);
             signal.ends(process::close);
+            ListeningPorts.CLIENTS.closeUnused();
             process.console()
                     .ifPresent(address ->
                             LoggerFactory.getLogger(RoleCommands.class).info("console: {}/", address));

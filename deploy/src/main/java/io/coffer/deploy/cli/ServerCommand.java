@@ -17,6 +17,7 @@ import io.coffer.deploy.observe.StatusFile;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.deploy.single.StoreMigration;
+import io.coffer.gateway.core.http.server.ListeningPorts;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -117,6 +118,7 @@ public final class ServerCommand implements Callable<Integer> {
         ProcessLog.logResources();
         ServiceStatus.PROCESS.starting();
         try (StopSignal signal = StopSignal.listen(() -> DONE)) {
+            signal.passPortsOn();
             return serve(config, environment, signal);
         } catch (StartException e) {
             Journal.printError(e.getMessage());
@@ -129,6 +131,7 @@ public final class ServerCommand implements Callable<Integer> {
             throws StartException, InterruptedException {
         CofferServer server = CofferServer.start(config, environment, new AcceptedLosses(olderMetadata, lostKey));
         signal.ends(server::close);
+        ListeningPorts.CLIENTS.closeUnused();
         File keys = new File(config.directories().getFirst(), "keys");
         String address = server.s3().toString();
         String next = config.tls().enabled() && config.tls().certificate().isEmpty()
@@ -150,7 +153,7 @@ public final class ServerCommand implements Callable<Integer> {
         return DONE;
     }
 
-    /** Takes in added directories. When that of the metadata in use fails or hangs, the store is started again with another one: a pause of seconds. */
+    /** Takes in added directories. When that of the metadata in use fails or hangs, the store is started again with another one: a pause of seconds, during which connections wait. */
     private static void watchDirectories(
             CofferServer first, Optional<AddedDisks> added, Map<String, String> environment, StopSignal signal)
             throws StartException, InterruptedException {
@@ -164,6 +167,7 @@ public final class ServerCommand implements Callable<Integer> {
             if (closeIfHung(server) || closeIfFailed(server)) {
                 server = server.startElsewhere(environment);
                 signal.ends(server::close);
+                ListeningPorts.CLIENTS.closeUnused();
                 ServiceStatus.PROCESS.changed(server.describeEndpoints());
                 LOG.warn("the store goes on: {}", server.describeEndpoints());
             }
@@ -178,7 +182,7 @@ public final class ServerCommand implements Callable<Integer> {
         } else {
             return false;
         }
-        Thread closing = Thread.ofPlatform().daemon().name("close-failed").start(server::close);
+        Thread closing = Thread.ofPlatform().daemon().name("close-failed").start(server::closeForFailover);
         if (!closing.join(CLOSE_PATIENCE)) {
             throw new StartException("the disk of the metadata doesn't answer: start again");
         }

@@ -1,8 +1,10 @@
 package io.coffer.deploy.cli;
 
 import io.coffer.common.concurrent.Threads;
+import io.coffer.deploy.observe.DescriptorStore;
 import io.coffer.deploy.observe.Journal;
 import io.coffer.deploy.observe.ServiceStatus;
+import io.coffer.gateway.core.http.server.ListeningPorts;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
@@ -23,6 +25,7 @@ public final class StopSignal implements AutoCloseable {
     private final Thread hook = new Thread(this::stop, "stop");
     private final CountDownLatch never = new CountDownLatch(1);
     private volatile @Nullable Runnable server;
+    private volatile boolean passesPorts;
 
     private StopSignal(IntSupplier exitCode) {
         this.exitCode = exitCode;
@@ -35,8 +38,20 @@ public final class StopSignal implements AutoCloseable {
         return signal;
     }
 
+    /**
+     * Takes the ports for clients from the previous process of the service, and leaves them to the next, so that connections wait during a restart.
+     * A crash leaves none: the shared address then moves away, and would leave the waiting connections behind.
+     */
+    void passPortsOn() {
+        ListeningPorts.CLIENTS.inherit(DescriptorStore.take());
+        passesPorts = true;
+    }
+
     private void stop() {
         ServiceStatus.PROCESS.stopping();
+        if (passesPorts) {
+            DescriptorStore.put(ListeningPorts.CLIENTS.descriptors());
+        }
         Runnable started = server;
         boolean ended = started == null || endsInTime(started);
         Runtime.getRuntime().halt(ended ? exitCode.getAsInt() : FAILED);

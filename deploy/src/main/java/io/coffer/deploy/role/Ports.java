@@ -2,7 +2,9 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.config.HostPort;
 import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.core.http.server.ListeningPorts;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
 
@@ -20,7 +22,10 @@ public final class Ports {
         }
         Setting first = all.getFirst();
         try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(first.address.resolve());
+            InetSocketAddress address = first.address.resolve();
+            if (!ListeningPorts.CLIENTS.prepare(address)) {
+                socket.bind(address);
+            }
             requireFree(all.subList(1, all.size()));
         } catch (IOException e) {
             throw new StartException(

@@ -38,6 +38,7 @@ import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.access.identity.RootPairs;
 import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.server.ListeningPorts;
 import io.coffer.gateway.store.kms.KeyStoreException;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.metaserver.MetaServer;
@@ -76,6 +77,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     /** The configured directories, and those that were added since. */
     private final List<String> paths;
 
+    private final GatewayRole gateway;
     private final GatewayEndpoints endpoints;
     private final RootCredentials root;
     private final MetaServer metadata;
@@ -205,7 +207,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             // Existing stores have their audit log inside the metadata directory.
             FileSystem home = directories.first().existing(StoreDirectory.META);
             AuditLogCopies audit = resources.add(new AuditLogCopies(home));
-            GatewayRole gateway = new GatewayRole(
+            this.gateway = new GatewayRole(
                     context,
                     config.gateway(),
                     new GatewayRole.Parts(
@@ -224,7 +226,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             auditTrail.mirrorWith(audit::follow);
             offerRoot(gateway.gateway().rootPairs(), ready.root().id(), storeKeys);
             if (accepted.lostKey()) {
-                replaceLostKeys(gateway);
+                replaceLostKeys();
             }
             context.metrics().observeMap(gateway::map);
             OwnDrives.serve(gateway.gateway().peers(), data.chunkStore()::workingDisks);
@@ -342,7 +344,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         return start(config, environment, accepted, Optional.empty());
     }
 
-    private static void replaceLostKeys(GatewayRole gateway) throws StartException {
+    private void replaceLostKeys() throws StartException {
         try {
             gateway.gateway().keyStore().takeover().replaceLost();
         } catch (RequestException | KeyStoreException e) {
@@ -385,7 +387,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         }
         LOG.error("the disk of the metadata in use does not answer: starting again without {}", metadataDirectory);
         resources.remove(metadata);
-        close();
+        closeForFailover();
         hung.add(AbsentDirectory.leave(directories, metadata, data));
         return true;
     }
@@ -475,6 +477,13 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     public void close() {
         closing = true;
         resources.close();
+    }
+
+    /** Closes the store, but leaves the ports for clients open, so that connections wait for {@link #startElsewhere}. */
+    public void closeForFailover() {
+        ListeningPorts.CLIENTS.keep();
+        gateway.gateway().stopWaitingForMetadata();
+        close();
     }
 
     /** The configured directories outside the default class. The map tells the class of those that are absent. */

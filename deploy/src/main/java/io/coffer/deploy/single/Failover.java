@@ -8,6 +8,7 @@ import io.coffer.dataserver.DiskReturns;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.observe.ServiceStatus;
 import io.coffer.gateway.core.audit.AuditTrail;
+import io.coffer.gateway.core.http.server.ListeningPorts;
 import io.coffer.metaserver.consensus.CompleteCopies;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,6 +64,8 @@ record Failover(
                 String waiting = "the store waits for the drives of " + String.join(", ", absent);
                 LOG.error("{}: {}. Mount them again, and it continues by itself", waiting, e.getMessage());
                 ServiceStatus.PROCESS.paused(waiting);
+                // This may take hours, so clients are better refused than left waiting.
+                ListeningPorts.CLIENTS.closeUnused();
                 awaitDrives(calls, absent);
             }
         }

@@ -340,6 +340,11 @@ public final class Gateway implements Measured {
         features.events.watches().end();
     }
 
+    /** Ends the requests that wait for failed metadata, so that their clients repeat them at the store that replaces this one. */
+    public void stopWaitingForMetadata() {
+        store.metadata.stopWaiting();
+    }
+
     public CertificateInventory certificates() {
         return features.health.certificates();
     }

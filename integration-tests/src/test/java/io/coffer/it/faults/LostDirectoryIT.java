@@ -30,6 +30,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** A store of one process with several directories loses the first one, and nothing else: the others have all metadata, too. */
 @OwnStore
@@ -85,7 +86,7 @@ class LostDirectoryIT {
         // So that the log soon needs a new file.
         Map<String, String> inline = Map.of("COFFER_STORAGE_INLINE_LIMIT", "128 KiB");
         try (StoreProcess store = StoreProcess.start(directories, inline);
-                S3Client s3 = client(store.s3())) {
+                S3Client s3 = builder(store.s3()).build()) {
             s3.createBucket(request -> request.bucket(BUCKET));
             put(s3, "before", length);
             Files.move(directories.getFirst(), temp.resolve("gone"));
@@ -95,11 +96,8 @@ class LostDirectoryIT {
                     .atMost(PATIENCE.multipliedBy(4))
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> {
-                        try {
-                            put(s3, "during/" + objects.size(), length);
-                        } catch (SdkException e) {
-                            // The client tries again.
-                        }
+                        // With its default retries, the client reports no error.
+                        put(s3, "during/" + objects.size(), length);
                         return store.output().contains("the store goes on");
                     });
             try {
@@ -280,14 +278,18 @@ class LostDirectoryIT {
     }
 
     private static S3Client client(URI endpoint) {
+        return builder(endpoint)
+                .overrideConfiguration(configuration -> configuration.retryStrategy(DefaultRetryStrategy.doNotRetry()))
+                .build();
+    }
+
+    private static S3ClientBuilder builder(URI endpoint) {
         return S3Client.builder()
                 .endpointOverride(endpoint)
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .overrideConfiguration(configuration -> configuration.retryStrategy(DefaultRetryStrategy.doNotRetry()))
                 .credentialsProvider(StaticCredentialsProvider.create(
-                        AwsBasicCredentials.create(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)))
-                .build();
+                        AwsBasicCredentials.create(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)));
     }
 }

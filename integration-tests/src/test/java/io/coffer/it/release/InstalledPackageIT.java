@@ -72,6 +72,7 @@ class InstalledPackageIT {
         host.reboot();
         assertThat(host.sh(READ)).isEqualTo("content");
 
+        aRequestWaitsForARestart();
         upgradeUnderLoad();
 
         host.sh("dpkg --remove coffer; ! pgrep -u coffer && test ! -e /opt/coffer");
@@ -87,6 +88,17 @@ class InstalledPackageIT {
                 .hasSize(10)
                 .allMatch(unit -> unit.matches("\\S+ +disabled .*|coffer-(address|mounts)\\S+ +static .*"));
         assertThat(host.attempt("pgrep -a -u coffer").output()).isEmpty();
+    }
+
+    /** curl does not retry, and connects when the old process has ended. */
+    private void aRequestWaitsForARestart() throws Exception {
+        assertThat(host.sh(S3 + """
+                        old=$(%s)
+                        systemctl restart --no-block coffer-server
+                        while [ -e /proc/$old ]; do sleep 0.05; done
+                        s3 photos/key
+                        systemctl start coffer-server
+                        """.formatted(MAIN_PROCESS))).isEqualTo("content");
     }
 
     private void upgradeUnderLoad() throws Exception {

@@ -89,6 +89,11 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return allowances;
     }
 
+    /** From now on a call that finds no leader fails at once with ServiceUnavailable, because none will come. */
+    public void stopWaiting() {
+        calls.stopWaiting();
+    }
+
     @Override
     public MetricSet metrics() {
         return calls.metrics();

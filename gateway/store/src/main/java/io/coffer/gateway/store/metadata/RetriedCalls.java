@@ -45,6 +45,8 @@ final class RetriedCalls implements Measured {
     private final LongAdder unanswered =
             metrics.counter("coffer.metadata.calls.given.up", "Calls to metadata groups that were given up");
 
+    private volatile boolean waits = true;
+
     RetriedCalls(MetadataClient client, Duration deadline) {
         this.client = client;
         this.deadline = deadline;
@@ -57,6 +59,10 @@ final class RetriedCalls implements Measured {
     <R extends Reply> R submit(GroupId group, RequestId request, Command<R> command)
             throws RefusedException, RequestException {
         return traced(command, () -> retried(group, () -> client.submit(group, request, command)));
+    }
+
+    void stopWaiting() {
+        waits = false;
     }
 
     @Override
@@ -128,6 +134,9 @@ final class RetriedCalls implements Measured {
                     }
                     case NO_ANSWER, NOT_LEADER, NOT_HERE -> {
                         inDoubt = true;
+                        if (!waits) {
+                            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+                        }
                         if (late) {
                             unanswered.increment();
                             RequestDeadline.exhaust();

@@ -104,6 +104,15 @@ class MetadataServiceTest {
     }
 
     @Test
+    void aStoreThatIsReplacedWaitsForNoLeader() {
+        client.intercept(Interceptor.unavailable().times(1));
+        service.stopWaiting();
+        assertThatThrownBy(() -> service.submit(new ClusterCommand.DeleteToken("k")))
+                .isInstanceOfSatisfying(
+                        RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SERVICE_UNAVAILABLE));
+    }
+
+    @Test
     void aRequestThatWaitedInVainWaitsBrieflyUntilItIsAnswered() {
         Duration deadline = Duration.ofSeconds(10);
         RequestDeadline.during(() -> {

@@ -7,11 +7,10 @@ import io.coffer.common.net.EventLoops;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.tls.ServerTls;
 import io.coffer.gateway.core.tls.TlsSource;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PoolArenaMetric;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
@@ -39,8 +38,6 @@ import org.slf4j.LoggerFactory;
 /** An HTTP/1.1 server on one port or several, which share its limits. Thread-safe; starts in its constructor and is closed once. */
 public final class HttpServer implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
-
-    private static final int BACKLOG = 4096;
 
     /** Past the upper mark of answers that wait, no further request is taken from that connection. */
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(32 * 1024, 64 * 1024);
@@ -78,8 +75,7 @@ public final class HttpServer implements AutoCloseable, Measured {
     /** Connections too many that are being told so. */
     private final ChannelGroup refused = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
 
-    private final EventLoops loops;
-    private final List<Channel> listening = new ArrayList<>();
+    private final List<ListeningPorts.Listener> listening = new ArrayList<>();
     private final List<Port> ports = new ArrayList<>();
     private final Reminder checking;
     private final Duration tick;
@@ -164,7 +160,6 @@ public final class HttpServer implements AutoCloseable, Measured {
             Executor requests,
             EventLoops loops)
             throws IOException {
-        this.loops = loops;
         this.context = new ServerContext(
                 settings.limits(),
                 handler,
@@ -186,9 +181,10 @@ public final class HttpServer implements AutoCloseable, Measured {
         boolean bound = false;
         try {
             for (Port port : settings.ports()) {
-                Channel channel = bind(port);
-                listening.add(channel);
-                ports.add(new Port((InetSocketAddress) channel.localAddress(), port.secure()));
+                ListeningPorts.Listener listener = ListeningPorts.on(loops)
+                        .open(port.address(), channel -> accepted(channel, port.secure() ? tls : null));
+                listening.add(listener);
+                ports.add(new Port(listener.address(), port.secure()));
             }
             bound = true;
         } finally {
@@ -225,33 +221,17 @@ public final class HttpServer implements AutoCloseable, Measured {
         return tick.compareTo(MAX_TICK) > 0 ? MAX_TICK : tick.compareTo(MIN_TICK) < 0 ? MIN_TICK : tick;
     }
 
-    private Channel bind(Port port) throws IOException {
-        InetSocketAddress address = port.address();
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(loops.group())
-                .channel(loops.transport().server())
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .childOption(ChannelOption.ALLOCATOR, allocator)
-                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        accepted(channel, port.secure() ? tls : null);
-                    }
-                });
-        var future = bootstrap.bind(address).awaitUninterruptibly();
-        if (!future.isSuccess()) {
-            throw new IOException(
-                    "can't listen on " + address + ": " + future.cause().getMessage(), future.cause());
-        }
-        return future.channel();
+    private void configure(Channel channel) {
+        ChannelConfig config = channel.config();
+        config.setOption(ChannelOption.TCP_NODELAY, true);
+        config.setOption(ChannelOption.SO_KEEPALIVE, true);
+        config.setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        config.setAllocator(allocator);
+        config.setWriteBufferWaterMark(WATER_MARK);
     }
 
     private void accepted(Channel channel, @Nullable ServerTls secure) {
+        configure(channel);
         HttpCounters counters = context.counters();
         counters.accepted.increment();
         counters.connections.incrementAndGet();
@@ -409,8 +389,9 @@ public final class HttpServer implements AutoCloseable, Measured {
         return finished;
     }
 
-    private void stopListening() {
-        listening.forEach(channel -> channel.close().awaitUninterruptibly());
+    private synchronized void stopListening() {
+        listening.forEach(ListeningPorts.Listener::release);
+        listening.clear();
     }
 
     private void release() {

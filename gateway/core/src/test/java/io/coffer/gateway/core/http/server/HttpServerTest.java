@@ -13,14 +13,17 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpServerTest {
@@ -280,10 +283,47 @@ class HttpServerTest {
         }
     }
 
+    @Test
+    void aKeptPortGivesItsWaitingConnectionsToTheNextServer() throws Exception {
+        HttpServer first = on(EventLoops.CLIENTS);
+        int port = first.address().getPort();
+        ListeningPorts.CLIENTS.keep();
+        try {
+            first.close();
+            try (RawClient waits = RawClient.connect(port)) {
+                waits.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
+                try (HttpServer _ = on(EventLoops.CLIENTS, port)) {
+                    assertThat(waits.read().text()).isEqualTo("GET / ");
+                }
+            }
+        } finally {
+            ListeningPorts.CLIENTS.closeUnused();
+        }
+        assertThatThrownBy(() -> RawClient.connect(port)).isInstanceOf(ConnectException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1000", "7, 7000", "'Fri, 08 Jan 2027 10:00:00 GMT', 1000"})
+    void every503TellsTheSdksHowLongToPause(String retryAfter, long leastMillis) throws Exception {
+        Headers headers = retryAfter.isEmpty() ? Headers.EMPTY : Headers.of("Retry-After", retryAfter);
+        try (RunningServer server = RunningServer.of(exchange -> exchange.send(
+                        new ResponseHead(Integer.parseInt(exchange.head().target().substring(1)), headers),
+                        ByteBuffer.allocate(0)));
+                RawClient client = server.connect()) {
+            assertThat(Long.parseLong(client.get("/503").headers().getOrDefault("x-amz-retry-after", "0")))
+                    .isBetween(leastMillis, leastMillis + 999);
+            assertThat(client.get("/500").headers()).doesNotContainKey("x-amz-retry-after");
+        }
+    }
+
     private static HttpServer on(EventLoops loops) throws IOException {
-        InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        return on(loops, 0);
+    }
+
+    private static HttpServer on(EventLoops loops, int port) throws IOException {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         return new HttpServer(
-                new HttpServer.Settings("http-test", free, Optional.empty(), HttpLimits.DEFAULT),
+                new HttpServer.Settings("http-test", address, Optional.empty(), HttpLimits.DEFAULT),
                 Handlers.ECHO,
                 HttpErrorRenderer.PLAIN_TEXT,
                 RunningServer.CLOCK,
