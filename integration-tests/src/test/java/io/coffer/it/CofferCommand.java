@@ -21,8 +21,11 @@ public final class CofferCommand {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+    /** Fails a call that can wait for a drive, if an event loop makes it. */
+    private static final String CHECKED = "-ea:io.coffer.common.io.SharedThreads";
+
     /** A process that lives for a minute would spend half of its time on compiling well what it soon needs no more, and a fifth of its start on compiling at all. */
-    public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5";
+    public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 " + CHECKED;
 
     private static final Map<String, String> ROOT_KEY = Map.of(
             "COFFER_ROOT_ACCESS_KEY", StoreProcess.ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", StoreProcess.SECRET_KEY);

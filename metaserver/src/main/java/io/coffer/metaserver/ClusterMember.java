@@ -4,6 +4,8 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.ControlThreads;
+import io.coffer.common.concurrent.ElasticPool;
+import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
@@ -133,7 +135,9 @@ final class ClusterMember implements Closeable, Measured {
                 parts.connector(), seeds, RemoteMetadataClient.Settings.DEFAULT, parts.ticker());
         this.client = new ShortcutMetadataClient(parts.members(), parts.local(), remote);
         this.heartbeats = new Heartbeats(parts.ticker(), clock);
-        this.cuts = new LogCuts(this::logSources, Thread::startVirtualThread, Ticker.SYSTEM, clock);
+        // Platform threads, because a cut reads this server's logs.
+        Executor cutting = new ElasticPool(new NamedThreads("log-cut"), ElasticPool.UNBOUNDED, 0, Duration.ofSeconds(30));
+        this.cuts = new LogCuts(this::logSources, cutting, Ticker.SYSTEM, clock);
         this.images = new ClusterImages(identity.node(), parts.images(), cuts, remote, clock, parts.random());
         opened.add(remote);
     }

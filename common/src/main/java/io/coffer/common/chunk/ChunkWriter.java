@@ -18,7 +18,7 @@ public interface ChunkWriter extends AutoCloseable {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Lets a write to another node fail before its timeout, once the node has taken no bytes for the given time. */
+    /** Lets a write fail before its timeout, once the disk has taken no bytes for the given time. */
     default void limitStalls(Supplier<Duration> patience) {}
 
     /**

@@ -31,8 +31,10 @@ public final class DirectoryNames {
      */
     public static String canonical(String path) throws IOException {
         Charset names = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
-        String chosen = choose(new File(path).getAbsolutePath(), names, DirectoryNames::hasFiles);
-        return withoutLinks(new File(chosen)).getPath();
+        return SharedThreads.avoid(() -> {
+            String chosen = choose(new File(path).getAbsolutePath(), names, DirectoryNames::hasFiles);
+            return withoutLinks(new File(chosen)).getPath();
+        });
     }
 
     /** A disk that answers with errors is reported when it is used, and must not stop the work that only names it. */
@@ -91,7 +93,7 @@ public final class DirectoryNames {
     /** Whether two paths lead to one existing directory, also through links or bind mounts. */
     public static boolean isSame(String one, String other) throws IOException {
         try {
-            return Files.isSameFile(Path.of(one), Path.of(other));
+            return SharedThreads.avoid(() -> Files.isSameFile(Path.of(one), Path.of(other)));
         } catch (NoSuchFileException e) {
             return false;
         }

@@ -29,7 +29,8 @@ public final class GivenFile {
 
     /** @throws FileNotFoundException only if there is no such file */
     public static byte[] read(String name, int maxBytes) throws IOException {
-        Content content = isPipe(name) ? remembered(name, maxBytes) : content(name, maxBytes);
+        Content content =
+                SharedThreads.avoid(() -> isPipe(name) ? remembered(name, maxBytes) : content(name, maxBytes));
         int limit = Math.min(maxBytes, content.limit());
         if (content.bytes().length > limit) {
             throw new IOException(name + " has more than " + limit + " bytes");
@@ -74,7 +75,7 @@ public final class GivenFile {
     /** Whether the name is that of a pipe or a device, which no other process can read again. */
     public static boolean isPipe(String name) {
         Path path = Path.of(name);
-        return Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
+        return SharedThreads.avoid(() -> Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path));
     }
 
     private static Content remembered(String name, int maxBytes) throws IOException {

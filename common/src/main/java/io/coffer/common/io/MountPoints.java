@@ -44,7 +44,7 @@ public final class MountPoints {
     }
 
     private static String read(String file) throws IOException {
-        return new String(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8);
+        return new String(SharedThreads.avoid(() -> Files.readAllBytes(Path.of(file))), StandardCharsets.UTF_8);
     }
 
     /** Returns the nearest mount point at or above the path if it is only listed. The root always counts as mounted. */

@@ -61,13 +61,10 @@ final class NativeStorageFile implements StorageFile {
         if (!target.hasRemaining()) {
             return 0;
         }
-        enter();
-        try {
+        return use(() -> {
             int count = target.isDirect() ? readDirect(target, position) : readHeap(target, position);
             return count == 0 ? -1 : count;
-        } finally {
-            exit();
-        }
+        });
     }
 
     private int readDirect(ByteBuffer target, long position) throws IOException {
@@ -78,12 +75,7 @@ final class NativeStorageFile implements StorageFile {
 
     @Override
     public void prepareCachedReads() throws IOException {
-        enter();
-        try {
-            readsCached = libc.readOnlyWhatIsAsked(fd);
-        } finally {
-            exit();
-        }
+        readsCached = use(() -> libc.readOnlyWhatIsAsked(fd));
     }
 
     /** Only into memory outside the heap. */
@@ -122,26 +114,18 @@ final class NativeStorageFile implements StorageFile {
 
     @Override
     public void dropCache() throws IOException {
-        enter();
-        try {
-            libc.dropCache(fd);
-        } finally {
-            exit();
-        }
+        run(() -> libc.dropCache(fd));
     }
 
     @Override
     public void prefetch(long position, long length) throws IOException {
         requireRange(position, length);
-        enter();
-        try {
+        run(() -> {
             long done = 0;
             while (done < length && libc.prefetch(fd, position + done, Math.min(PREFETCH_STEP_BYTES, length - done))) {
                 done += PREFETCH_STEP_BYTES;
             }
-        } finally {
-            exit();
-        }
+        });
     }
 
     private int readHeap(ByteBuffer target, long position) throws IOException {
@@ -160,17 +144,14 @@ final class NativeStorageFile implements StorageFile {
     public void write(ByteBuffer source, long position) throws IOException {
         requirePosition(position);
         requireWritable();
-        enter();
-        try {
+        run(() -> {
             if (source.isDirect()) {
                 writeAll(MemorySegment.ofBuffer(source), position);
                 source.position(source.limit());
             } else {
                 writeHeap(source, position);
             }
-        } finally {
-            exit();
-        }
+        });
     }
 
     @Override
@@ -181,15 +162,12 @@ final class NativeStorageFile implements StorageFile {
         }
         requirePosition(position);
         requireWritable();
-        enter();
-        try {
+        run(() -> {
             MemorySegment bytes = MemorySegment.ofBuffer(source);
             long done = uncached.write(bytes, position);
             writeAll(bytes.asSlice(done), position + done);
             source.position(source.limit());
-        } finally {
-            exit();
-        }
+        });
     }
 
     private void writeHeap(ByteBuffer source, long position) throws IOException {
@@ -215,34 +193,19 @@ final class NativeStorageFile implements StorageFile {
 
     @Override
     public void sync() throws IOException {
-        enter();
-        try {
-            libc.fdatasync(fd, path);
-        } finally {
-            exit();
-        }
+        run(() -> libc.fdatasync(fd, path));
     }
 
     @Override
     public long size() throws IOException {
-        enter();
-        try {
-            return libc.size(fd, path);
-        } finally {
-            exit();
-        }
+        return use(() -> libc.size(fd, path));
     }
 
     @Override
     public void truncate(long size) throws IOException {
         requirePosition(size);
         requireWritable();
-        enter();
-        try {
-            libc.ftruncate(fd, size, path);
-        } finally {
-            exit();
-        }
+        run(() -> libc.ftruncate(fd, size, path));
     }
 
     @Override
@@ -252,14 +215,11 @@ final class NativeStorageFile implements StorageFile {
         if (length == 0) {
             return;
         }
-        enter();
-        try {
+        run(() -> {
             if (!libc.fallocate(fd, 0, position, length, path) && libc.size(fd, path) < position + length) {
                 libc.ftruncate(fd, position + length, path);
             }
-        } finally {
-            exit();
-        }
+        });
     }
 
     @Override
@@ -269,15 +229,12 @@ final class NativeStorageFile implements StorageFile {
         if (length == 0) {
             return;
         }
-        enter();
-        try {
+        run(() -> {
             int mode = Libc.FALLOC_FL_PUNCH_HOLE | Libc.FALLOC_FL_KEEP_SIZE;
             if (!punchHole || !libc.fallocate(fd, mode, position, length, path)) {
                 Zeros.write(this, position, length);
             }
-        } finally {
-            exit();
-        }
+        });
     }
 
     @Override
@@ -287,10 +244,33 @@ final class NativeStorageFile implements StorageFile {
 
     @Override
     public void close() throws IOException {
-        int before = (int) USES.getAndBitwiseOr(this, CLOSED);
-        if (before == 0) {
-            closeDescriptors();
+        if ((int) USES.getAndBitwiseOr(this, CLOSED) == 0) {
+            SharedThreads.avoid(() -> {
+                closeDescriptors();
+                return fd;
+            });
         }
+    }
+
+    /** Makes a call that can wait for the drive, and keeps the descriptors open meanwhile. */
+    private <T> T use(SharedThreads.Call<T, IOException> call) throws IOException {
+        return SharedThreads.avoid(() -> {
+            enter();
+            try {
+                return call.make();
+            } finally {
+                if (leave()) {
+                    closeDescriptors();
+                }
+            }
+        });
+    }
+
+    private void run(PendingCalls.Action<IOException> action) throws IOException {
+        use(() -> {
+            action.run();
+            return action;
+        });
     }
 
     private void enter() throws IOException {
@@ -301,12 +281,6 @@ final class NativeStorageFile implements StorageFile {
                 throw new ClosedChannelException();
             }
         } while (!USES.compareAndSet(this, before, before + 1));
-    }
-
-    private void exit() throws IOException {
-        if (leave()) {
-            closeDescriptors();
-        }
     }
 
     /** Returns whether the caller has to close the descriptors. */

@@ -37,7 +37,10 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A directory of the machine's own file system. Files it creates are readable by their owner alone. */
+/**
+ * A directory of the machine's own file system. Files it creates are readable by their owner alone. Virtual threads may use it and its files,
+ * whose calls then run on {@linkplain SharedThreads platform threads}.
+ */
 public final class RealFileSystem implements FileSystem {
     private static final int PROBE_BYTES = 4096;
 
@@ -110,7 +113,7 @@ public final class RealFileSystem implements FileSystem {
     public Optional<Object> device() {
         for (Path at = root; at != null; at = at.getParent()) {
             try {
-                return Optional.of(Files.getAttribute(at, "unix:dev"));
+                return Optional.of(deviceOf(at));
             } catch (NoSuchFileException e) {
                 // It will be made on its parent's.
             } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
@@ -118,6 +121,10 @@ public final class RealFileSystem implements FileSystem {
             }
         }
         return Optional.empty();
+    }
+
+    private static Object deviceOf(Path path) throws IOException {
+        return SharedThreads.avoid(() -> Files.getAttribute(path, "unix:dev"));
     }
 
     /** The same without our own system calls, as on systems other than Linux. A short command saves the time for linking them. */
@@ -140,7 +147,7 @@ public final class RealFileSystem implements FileSystem {
         Path path = Path.of(location);
         Path directory = path.getParent();
         // Reading something else might wait for ever.
-        if (directory == null || !path.isAbsolute() || !Files.isRegularFile(path)) {
+        if (directory == null || !path.isAbsolute() || !translated(() -> Files.isRegularFile(path))) {
             throw new IOException("it isn't a file");
         }
         StorageFile file = at(directory).open(path.getFileName().toString(), OpenMode.READ);
@@ -157,9 +164,9 @@ public final class RealFileSystem implements FileSystem {
     public StorageFile open(String path, OpenMode mode) throws IOException {
         Path real = below(path);
         if (libc.isPresent()) {
-            return openNative(libc.get(), real, mode);
+            return SharedThreads.avoid(() -> openNative(libc.get(), real, mode));
         }
-        if (Files.isDirectory(real)) {
+        if (isDirectory(real)) {
             throw new IOException(real + " is a directory");
         }
         return translated(() -> new PortableStorageFile(openChannel(real, mode), real.toString(), mode.writable()));
@@ -168,8 +175,12 @@ public final class RealFileSystem implements FileSystem {
     /** Creates a file that no directory lists. The system frees it when it is closed, also after a kill or a power cut. */
     public StorageFile createUnnamed() throws IOException {
         Libc calls = libc.orElseThrow(() -> new IOException("a temporary file without a name needs Linux"));
-        return new NativeStorageFile(
-                calls, calls.open(root, Libc.O_RDWR | Libc.O_TMPFILE), root.toString(), true, false);
+        int fd = SharedThreads.avoid(() -> calls.open(root, Libc.O_RDWR | Libc.O_TMPFILE));
+        return new NativeStorageFile(calls, fd, root.toString(), true, false);
+    }
+
+    private static boolean isDirectory(Path real) {
+        return SharedThreads.avoid(() -> Files.isDirectory(real));
     }
 
     private NativeStorageFile openNative(Libc calls, Path real, OpenMode mode) throws IOException {
@@ -230,9 +241,9 @@ public final class RealFileSystem implements FileSystem {
     /** The target of a symbolic link; empty if the path is anything else, or absent. */
     public Optional<String> linkTarget(String path) throws IOException {
         Path real = below(path);
-        return Files.isSymbolicLink(real)
-                ? Optional.of(translated(() -> Files.readSymbolicLink(real)).toString())
-                : Optional.empty();
+        return translated(() -> Files.isSymbolicLink(real)
+                ? Optional.of(Files.readSymbolicLink(real).toString())
+                : Optional.empty());
     }
 
     /** Puts a symbolic link in the place of a path, as {@link #replace} does with a file. */
@@ -247,7 +258,8 @@ public final class RealFileSystem implements FileSystem {
     /** Whether every user of this machine may read a file. */
     public boolean isReadableByAll(String path) throws IOException {
         try {
-            return Files.getPosixFilePermissions(resolve(path)).contains(PosixFilePermission.OTHERS_READ);
+            return SharedThreads.avoid(() -> Files.getPosixFilePermissions(resolve(path)))
+                    .contains(PosixFilePermission.OTHERS_READ);
         } catch (UnsupportedOperationException e) {
             // A file system without such permissions.
             return false;
@@ -301,7 +313,7 @@ public final class RealFileSystem implements FileSystem {
     public void createDirectories(String path) throws IOException {
         Path real = resolve(path);
         Deque<Path> missing = new ArrayDeque<>();
-        for (Path at = real; at != null && !Files.isDirectory(at); at = at.getParent()) {
+        for (Path at = real; at != null && !isDirectory(at); at = at.getParent()) {
             missing.push(at);
         }
         for (Path directory : missing) {
@@ -336,10 +348,7 @@ public final class RealFileSystem implements FileSystem {
     @Override
     public void deleteRecursively(String path) throws IOException {
         Path real = below(path);
-        if (!exists(real, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        translated(() -> Files.walkFileTree(real, new Deleter()));
+        translated(() -> exists(real, LinkOption.NOFOLLOW_LINKS) ? Files.walkFileTree(real, new Deleter()) : real);
     }
 
     private static final class Deleter extends SimpleFileVisitor<Path> {
@@ -397,12 +406,15 @@ public final class RealFileSystem implements FileSystem {
     private void sync(Path directory) throws IOException {
         if (libc.isPresent()) {
             Libc calls = libc.get();
-            int fd = calls.open(directory, Libc.O_RDONLY);
-            try {
-                calls.fsync(fd, directory.toString());
-            } finally {
-                calls.close(fd, directory.toString());
-            }
+            SharedThreads.avoid(() -> {
+                int fd = calls.open(directory, Libc.O_RDONLY);
+                try {
+                    calls.fsync(fd, directory.toString());
+                } finally {
+                    calls.close(fd, directory.toString());
+                }
+                return directory;
+            });
             return;
         }
         translated(() -> {
@@ -416,7 +428,7 @@ public final class RealFileSystem implements FileSystem {
     @Override
     public Lock lock(String path) throws IOException {
         Path real = below(path);
-        return libc.isPresent() ? lockNative(libc.get(), real) : translated(() -> lockPortable(real));
+        return translated(() -> libc.isPresent() ? lockNative(libc.get(), real) : lockPortable(real));
     }
 
     private static Lock lockNative(Libc calls, Path real) throws IOException {
@@ -486,13 +498,9 @@ public final class RealFileSystem implements FileSystem {
         return root.resolve(StoragePaths.requireBelowRoot(path));
     }
 
-    private interface Call<T> {
-        T run() throws IOException;
-    }
-
-    private static <T> T translated(Call<T> call) throws IOException {
+    private static <T> T translated(SharedThreads.Call<T, IOException> call) throws IOException {
         try {
-            return call.run();
+            return SharedThreads.avoid(call);
         } catch (NoSuchFileException e) {
             throw withCause(new FileNotFoundException(e.getFile() + ": no such file or directory"), e);
         } catch (FileAlreadyExistsException e) {

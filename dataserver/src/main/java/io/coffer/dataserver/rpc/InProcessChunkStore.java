@@ -25,6 +25,7 @@ import io.coffer.dataserver.chunk.LocalChunkWriter;
 import io.coffer.dataserver.chunk.OwnChunks;
 import io.coffer.dataserver.disk.HangWatch;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * serve completes at once. Any other runs on the disk's threads, like a remote one, and is awaited with a deadline. Thread-safe.
  */
 public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
+    /** A refusal within this time is thrown by {@link #create}, and a later one by the writer. */
+    private static final Duration PROMPT_OPENING = Duration.ofMillis(500);
+
     private final LocalChunkStore store;
     private final DiskThreads threads;
     private final int threadsPerDisk;
@@ -78,20 +82,23 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
         DiskId disk = descriptor.address().disk();
         HangWatch watch = answering(disk, WRITE);
         LocalChunkWriter writer = store.tryCreate(descriptor);
-        return queued(disk, watch, writer != null ? writer : open(disk, watch, () -> store.create(descriptor)));
+        if (writer != null) {
+            return queued(disk, watch, writer);
+        }
+        DiskCall<ChunkWriter> opening = open(disk, watch, () -> store.create(descriptor));
+        return opening.endsWithin(PROMPT_OPENING.toNanos()) ? opening.await() : new OpeningWriter(opening);
     }
 
     @Override
     public ChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
         DiskId disk = descriptor.address().disk();
         HangWatch watch = answering(disk, WRITE);
-        return queued(disk, watch, open(disk, watch, () -> store.replace(descriptor)));
+        return open(disk, watch, () -> store.replace(descriptor)).await();
     }
 
-    private LocalChunkWriter open(DiskId disk, HangWatch watch, DiskCall.Question<LocalChunkWriter> opening)
-            throws ChunkException {
-        return DiskCall.begin(threads.writing(disk), watch, opening, LocalChunkWriter::close)
-                .await();
+    private DiskCall<ChunkWriter> open(DiskId disk, HangWatch watch, DiskCall.Question<LocalChunkWriter> opening) {
+        return DiskCall.begin(
+                threads.writing(disk), watch, () -> queued(disk, watch, opening.answer()), ChunkWriter::close);
     }
 
     private ChunkWriter queued(DiskId disk, HangWatch watch, LocalChunkWriter writer) {
@@ -116,7 +123,7 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
             long at = offset + done;
             int bytes = Math.min(target.remaining() - done, buffers.bufferBytes());
             DiskCall.Question<PooledBuffer> reading =
-                    () -> read(chunk, at, bytes, hint, DiskCall.acquire(buffers, watch));
+                    () -> read(chunk, at, bytes, hint, DiskCall.acquire(buffers, watch, () -> DiskCall.DEADLINE));
             try (PooledBuffer piece = DiskCall.begin(threads.reading(chunk.disk()), watch, reading, PooledBuffer::close)
                     .await()) {
                 target.put(start + done, piece.buffer(), 0, bytes);

@@ -9,9 +9,11 @@ import io.coffer.common.io.PooledBuffer;
 import io.coffer.dataserver.chunk.LocalChunkWriter;
 import io.coffer.dataserver.disk.HangWatch;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,8 @@ final class QueuedWriter implements ChunkWriter, DiskQueue.Task {
     private boolean scheduled;
 
     private volatile @Nullable ChunkException failure;
+
+    private Supplier<Duration> patience = () -> DiskCall.DEADLINE;
 
     /** Bytes of the announced length that the caller has not handed over yet. */
     private long missing;
@@ -60,6 +64,11 @@ final class QueuedWriter implements ChunkWriter, DiskQueue.Task {
     }
 
     @Override
+    public void limitStalls(Supplier<Duration> limit) {
+        patience = limit;
+    }
+
+    @Override
     public void write(ByteBuffer data) throws ChunkException {
         try {
             requireOpen();
@@ -72,7 +81,7 @@ final class QueuedWriter implements ChunkWriter, DiskQueue.Task {
             }
             while (data.hasRemaining()) {
                 watch.requireAnswering(PendingCalls.Kind.WRITE);
-                PooledBuffer piece = DiskCall.acquire(buffers, watch);
+                PooledBuffer piece = DiskCall.acquire(buffers, watch, patience);
                 int count = Math.min(data.remaining(), buffers.bufferBytes());
                 piece.buffer().put(data.slice(data.position(), count)).flip();
                 data.position(data.position() + count);

@@ -10,6 +10,7 @@ import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.ReadOnlyException;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.SharedThreads;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.File;
@@ -139,7 +140,7 @@ public record BackupPlace(String location, String key, Access access) {
         if (!directory.isAbsolute()) {
             throw new BackupException("'" + location + "' is no absolute path");
         }
-        if (directory.exists() && !directory.isDirectory()) {
+        if (SharedThreads.avoid(() -> directory.exists() && !directory.isDirectory())) {
             throw new BackupException(location + " is a file: give a directory");
         }
         String path = DirectoryNames.canonical(location).substring(1);

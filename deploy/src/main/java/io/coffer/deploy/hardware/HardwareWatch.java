@@ -9,6 +9,7 @@ import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.hardware.HostHardware;
 import io.coffer.common.hardware.Sensor;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.io.SharedThreads;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.metric.Measured;
@@ -118,8 +119,11 @@ public final class HardwareWatch implements HostHardware, Measured {
             throw new IOException("another LED of this host is being switched");
         }
         try {
-            LocateSocket.ask(files.socket(), serial, on);
-            refresh();
+            SharedThreads.avoid(() -> {
+                LocateSocket.ask(files.socket(), serial, on);
+                refresh();
+                return report;
+            });
         } finally {
             switching.release();
         }

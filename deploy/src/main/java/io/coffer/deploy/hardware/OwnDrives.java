@@ -2,6 +2,7 @@ package io.coffer.deploy.hardware;
 
 import io.coffer.common.id.DiskId;
 import io.coffer.common.io.DirectoryNames;
+import io.coffer.common.io.SharedThreads;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.gateway.feature.health.secrecy.DriveReport;
@@ -47,6 +48,10 @@ public final class OwnDrives implements Supplier<DriveReport> {
 
     @Override
     public DriveReport get() {
+        return SharedThreads.avoid(this::report);
+    }
+
+    private DriveReport report() {
         List<DriveReport.Directory> all = new ArrayList<>();
         directory.ifPresent(path -> all.add(describe("", path, 0)));
         Map<DiskIdentity, String> working = disks.get();

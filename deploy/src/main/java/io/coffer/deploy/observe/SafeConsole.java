@@ -5,23 +5,44 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.ConsoleAppender;
+import io.coffer.common.concurrent.ElasticPool;
+import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.io.SharedThreads;
 import io.coffer.gateway.core.audit.Destination;
 import io.coffer.gateway.core.audit.Redaction;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes the process's log. Messages and exceptions of any origin may hold a client's text, such as the key of an object, so all of them are
- * cut, lose what looks like a credential, and get escapes for control characters.
+ * cut, lose what looks like a credential, and get escapes for control characters. The output may be a file on a drive that hangs, so a
+ * platform thread writes for the {@linkplain SharedThreads shared threads}.
  */
 public final class SafeConsole extends ConsoleAppender<ILoggingEvent> {
     private static final int MAX_CHARS = 8192;
 
     /** The priority of the event that this thread is writing. */
     private static final ScopedValue<Integer> PRIORITY = ScopedValue.newInstance();
+
+    private static final int MAX_WAITING_LINES = 500;
+    private static final Duration PATIENCE = Duration.ofMillis(200);
+
+    private final ElasticPool writer =
+            new ElasticPool(new NamedThreads("log"), 1, MAX_WAITING_LINES, Duration.ofSeconds(10));
+    private final LongAdder dropped = new LongAdder();
+    private volatile Future<?> overdue = CompletableFuture.completedFuture(null);
 
     @Override
     public void setOutputStream(OutputStream target) {
@@ -43,7 +64,50 @@ public final class SafeConsole extends ConsoleAppender<ILoggingEvent> {
     protected void append(ILoggingEvent event) {
         // An audit record is safe already, and must stay whole.
         ILoggingEvent written = Destination.UNDELIVERED.equals(event.getMessage()) ? event : safe(event);
-        ScopedValue.where(PRIORITY, Journal.priority(event.getLevel())).run(() -> super.append(written));
+        if (SharedThreads.isCurrent()) {
+            handOver(written);
+        } else {
+            write(written);
+        }
+    }
+
+    private void write(ILoggingEvent event) {
+        ScopedValue.where(PRIORITY, Journal.priority(event.getLevel())).run(() -> super.append(event));
+    }
+
+    /** The caller waits for its line, which may be the last of the process, but not for an output that has stalled. */
+    private void handOver(ILoggingEvent event) {
+        event.prepareForDeferredProcessing();
+        try {
+            Future<?> line = writer.submit(() -> {
+                write(event);
+                reportDropped();
+            });
+            if (overdue.isDone() && !endsInTime(line)) {
+                overdue = line;
+            }
+        } catch (RejectedExecutionException e) {
+            dropped.increment();
+        }
+    }
+
+    private static boolean endsInTime(Future<?> line) {
+        try {
+            line.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // The appender reports its own failures.
+        }
+        return line.isDone();
+    }
+
+    private void reportDropped() {
+        long lines = dropped.sumThenReset();
+        if (lines > 0) {
+            LoggerFactory.getLogger(SafeConsole.class)
+                    .warn("{} lines of the log were dropped, because its output did not take them", lines);
+        }
     }
 
     static ILoggingEvent safe(ILoggingEvent event) {

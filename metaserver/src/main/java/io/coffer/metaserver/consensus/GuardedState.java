@@ -1,6 +1,7 @@
 package io.coffer.metaserver.consensus;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.io.SharedThreads;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
@@ -91,7 +92,7 @@ final class GuardedState {
             if (open == null || failure.get() != null) {
                 throw notOpen();
             }
-            return open.answer(query);
+            return SharedThreads.avoid(() -> open.answer(query));
         } catch (RuntimeException e) {
             integrity.report(e);
             throw e;

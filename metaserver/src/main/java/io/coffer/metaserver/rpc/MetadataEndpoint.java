@@ -6,6 +6,7 @@ import io.coffer.common.metadata.remote.MetadataGrpcLimits;
 import io.coffer.common.net.EventLoops;
 import io.coffer.proto.rpc.GroupsGrpc;
 import io.coffer.proto.rpc.ImagesGrpc;
+import io.coffer.proto.rpc.LogsGrpc;
 import io.coffer.proto.rpc.MetadataGrpc;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
@@ -26,10 +27,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The port at which a metaserver serves. Every call runs on a virtual thread of its own, but for heartbeats, which must not wait for one, and
- * for the calls that open, close and copy groups: they keep their thread while RocksDB reads and writes.
+ * for the calls that open, close and copy groups or read their logs: they keep their thread while RocksDB and Ratis use the disk.
  */
 public final class MetadataEndpoint implements Closeable {
-    private static final Set<String> ON_DISK = Set.of(GroupsGrpc.SERVICE_NAME, ImagesGrpc.SERVICE_NAME);
+    private static final Set<String> ON_DISK = 
+            Set.of(GroupsGrpc.SERVICE_NAME, ImagesGrpc.SERVICE_NAME, LogsGrpc.SERVICE_NAME);
 
     private final Server server;
     private final ExecutorService calls;

@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.address;
 
 import io.coffer.common.address.SharedAddress;
 import io.coffer.common.io.ArpTable;
+import io.coffer.common.io.SharedThreads;
 import java.io.File;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -45,6 +46,6 @@ final class SystemNetwork implements LocalNetwork {
 
     @Override
     public boolean hasKeepalived() {
-        return new File("/usr/sbin/keepalived").isFile();
+        return SharedThreads.avoid(() -> new File("/usr/sbin/keepalived").isFile());
     }
 }

@@ -37,6 +37,9 @@ final class ChunkReads {
     /** Longer than any read: the stores have their own limits. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
+    /** How much longer a place is given when too many reads were late to hedge them all. */
+    static final Duration UNHEDGED_PATIENCE = Duration.ofSeconds(1);
+
     /** The longest patience. It stays below the timeout of a remote read. */
     private static final Duration LONGEST_QUEUE = Duration.ofSeconds(3);
 

@@ -41,9 +41,6 @@ final class CodedReader {
 
     private static final int PATIENCE_FACTOR = 4;
 
-    /** How much longer a member is given when too many reads were late to hedge them all. */
-    private static final Duration UNHEDGED_PATIENCE = Duration.ofSeconds(1);
-
     /** A read in this process can't be overtaken. If it takes longer than this, its disk is read around for a while. */
     private static final Duration SLOW_LOCAL_READ = Duration.ofMillis(500);
 
@@ -249,7 +246,7 @@ final class CodedReader {
                             ? reads.awaitInTime(race, range, copy, patience())
                             : race.await(ChunkReads.READ_TIMEOUT);
                     if (finish == null && impatient && !hedging.tryHedge()) {
-                        finish = race.await(UNHEDGED_PATIENCE);
+                        finish = race.await(ChunkReads.UNHEDGED_PATIENCE);
                     }
                     if (finish == null) {
                         late = copy;
@@ -347,7 +344,9 @@ final class CodedReader {
                     } else if (!mayHedge || System.nanoTime() - begun > ChunkReads.READ_TIMEOUT.toNanos()) {
                         failure = ChunkReads.timedOut();
                         return false;
-                    } else if (hedging.tryHedge()) {
+                    } else if (hedging.tryHedge()
+                            || wanted == scheme.data()
+                                    && System.nanoTime() - begun > ChunkReads.UNHEDGED_PATIENCE.toNanos()) {
                         Optional<PooledBuffer> spare = cells.tryAcquire();
                         spare.ifPresent(free::add);
                         wanted += spare.isPresent() ? 1 : 0;

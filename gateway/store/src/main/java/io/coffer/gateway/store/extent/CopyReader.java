@@ -105,12 +105,15 @@ final class CopyReader {
                 HedgedRead.Finish finish = mayHedge
                         ? reads.awaitInTime(race, range, order.getFirst(), delay(range))
                         : race.await(ChunkReads.READ_TIMEOUT);
+                if (finish == null && mayHedge && !hedging.tryHedge()) {
+                    finish = race.await(ChunkReads.UNHEDGED_PATIENCE);
+                }
                 if (finish == null) {
                     if (!mayHedge) {
                         throw ChunkReads.timedOut();
                     }
-                    hedged = true; // or not allowed to
-                    Optional<PooledBuffer> spare = hedging.tryHedge() ? buffers.tryAcquire() : Optional.empty();
+                    hedged = true;
+                    Optional<PooledBuffer> spare = buffers.tryAcquire();
                     if (spare.isPresent()) {
                         race.start(order.get(next++), spare.get());
                         running++;

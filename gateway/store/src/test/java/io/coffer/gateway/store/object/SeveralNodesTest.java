@@ -57,6 +57,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -354,6 +355,32 @@ class SeveralNodesTest {
                 .as("the late readers' own")
                 .isBetween(1, Math.ceilDiv(SHORT, BufferPool.DEFAULT_DATA_BYTES));
         store.thaw.countDown();
+    }
+
+    @Test
+    void aHangingCopyIsOvertakenAlsoWhenTheHedgesAreUsedUp() throws Exception {
+        Volume only = volume();
+        maps.refresh();
+        ExtentSlice slice = write(bytes(SHORT), () -> {}).getFirst();
+        fault(only, 0, MemoryChunkStore.Fault.READ_HANGS);
+        AtomicLong now = new AtomicLong();
+        BufferPool many = BufferPool.ofCount(1024, 100);
+        ExtentReader forgetful = new ExtentReader(
+                new ChunkPlaces(
+                        maps,
+                        node -> Optional.of(store),
+                        new MemberHealth(now::get),
+                        new MissingChunks(node -> Optional.of(store)),
+                        "s/r/0",
+                        new MetricSet(),
+                        RemoteExtents.NONE),
+                many);
+        int reads = 69; // A little more than the saved hedges, and those that these reads earn.
+        for (int read = 0; read < reads; read++) {
+            now.addAndGet(Duration.ofMinutes(1).toNanos());
+            forgetful.read(new ExtentRange(slice, slice.offset(), 1024)).close();
+        }
+        assertThat(many.inUse()).as("the buffers of the hanging reads").isGreaterThanOrEqualTo(reads);
     }
 
     @Test
