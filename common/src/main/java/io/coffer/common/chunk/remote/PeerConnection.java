@@ -54,6 +54,8 @@ final class PeerConnection implements FrameReceiver {
 
     private SilenceDetector hearing = new SilenceDetector(System.nanoTime());
     private int ticksSinceRetired;
+    private long pingNanos;
+    private @Nullable DistanceWatch route;
 
     private final Reminder reminder;
 
@@ -277,6 +279,7 @@ final class PeerConnection implements FrameReceiver {
             return;
         }
         reminder.within(ChunkClientLimits.TICK);
+        pingNanos = now;
         send(OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.PING, 0), true);
         lanes.closeUnused(now);
         for (ClientStream stream : streams.values()) {
@@ -332,7 +335,9 @@ final class PeerConnection implements FrameReceiver {
                 close(ChunkMessages.Failure.parseFrom(head).getMessage());
             }
             case PONG -> {
-                // Being heard was all it is for.
+                if (route != null && !retired) {
+                    route.answered(pingNanos, System.nanoTime());
+                }
             }
             default -> throw new ProtocolException("a " + type + " of no stream");
         }
@@ -350,6 +355,8 @@ final class PeerConnection implements FrameReceiver {
         this.welcome = welcome;
         reachesFiles = isSameHost();
         distance = Distance.of(channel);
+        // Both sides have sized their buffers and windows for this distance, so another one needs a new connection.
+        route = new DistanceWatch(distance, () -> PeerDialer.probe(channel), this::retire);
         if (SocketLane.suits(channel)) {
             lanes.enable(welcome.getNumber());
         }

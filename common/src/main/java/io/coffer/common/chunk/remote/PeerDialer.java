@@ -1,6 +1,7 @@
 package io.coffer.common.chunk.remote;
 
 import io.coffer.common.chunk.wire.ChunkTransport;
+import io.coffer.common.chunk.wire.Distance;
 import io.coffer.common.chunk.wire.FrameDecoder;
 import io.coffer.common.chunk.wire.FrameEncoder;
 import io.coffer.common.chunk.wire.FrameType;
@@ -20,6 +21,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +72,26 @@ record PeerDialer(ChunkClient client, DataserverAddress peer) {
                 welcomed.completeExceptionally(done.cause());
             }
         });
+    }
+
+    /** Measures the {@link Distance} of a new connection to a channel's peer, and closes that connection. */
+    static CompletableFuture<Duration> probe(Channel channel) {
+        CompletableFuture<Duration> distance = new CompletableFuture<>();
+        ChannelFuture connecting = new Bootstrap()
+                .group(channel.eventLoop())
+                .channel(EventLoops.CHUNKS.transport().client())
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ChunkClientLimits.CONNECT_TIMEOUT.toMillis())
+                .handler(new ChannelInboundHandlerAdapter())
+                .connect(channel.remoteAddress());
+        connecting.addListener(done -> {
+            if (done.isSuccess()) {
+                distance.complete(Distance.of(connecting.channel()));
+                connecting.channel().close();
+            } else {
+                distance.completeExceptionally(done.cause());
+            }
+        });
+        return distance;
     }
 
     private void greet(PeerConnection connection, long laneOf) {
