@@ -60,7 +60,8 @@ final class LaneBuffers {
     /** The size up to which Linux grows a send buffer by itself. */
     private static long tunedSendBytes() {
         try {
-            String sizes = Files.readAllLines(Path.of("/proc/sys/net/ipv4/tcp_wmem")).getFirst();
+            String sizes =
+                    Files.readAllLines(Path.of("/proc/sys/net/ipv4/tcp_wmem")).getFirst();
             return Long.parseLong(sizes.substring(sizes.lastIndexOf('\t') + 1));
         } catch (IOException | NumberFormatException e) {
             return 4 << 20;

@@ -254,7 +254,8 @@ final class DiskSurvey {
     /** A warning for each shingled drive that is taken or blank. */
     static List<String> shingledDrives(List<Verdict> verdicts) {
         return verdicts.stream()
-                .flatMap(verdict -> verdict.device
+                .flatMap(verdict -> verdict
+                        .device
                         .filter(device -> device.shingled() && (verdict.action != Action.LEAVE || device.isBlank()))
                         .stream())
                 .distinct()
@@ -271,7 +272,9 @@ final class DiskSurvey {
         List<String> serials = new ArrayList<>(format);
         serials.removeIf(ALL::equals);
         for (BlockDevice device : devices) {
-            if (!device.serial().isEmpty() && !device.readOnly() && ((device.isBlank() && !device.shingled()) || isUnfinished(device))) {
+            if (!device.serial().isEmpty()
+                    && !device.readOnly()
+                    && ((device.isBlank() && !device.shingled()) || isUnfinished(device))) {
                 serials.add(device.serial());
             }
         }

@@ -174,7 +174,10 @@ final class ReadAhead {
         tags = early;
         inBackground(() -> {
             try (PooledBuffer read = extents.read(range)) {
-                early.bytes().complete(ByteBuffer.allocate(range.length()).put(read.buffer()).flip());
+                early.bytes()
+                        .complete(ByteBuffer.allocate(range.length())
+                                .put(read.buffer())
+                                .flip());
             } catch (ChunkException | RequestException e) {
                 LOG.debug("{} could not be read ahead: {}", range, e.getMessage());
             } finally {

@@ -42,7 +42,8 @@ public final class ListObjectAnnotations implements Operation {
     public S3Response handle(Request request) throws RequestException {
         // Only this parameter tells the two operations apart.
         if (request.query().contains("annotationName")) {
-            throw new RequestException(RequestError.NOT_IMPLEMENTED, "GetObjectAnnotation is not offered by this server")
+            throw new RequestException(
+                            RequestError.NOT_IMPLEMENTED, "GetObjectAnnotation is not offered by this server")
                     .with("Operation", "GetObjectAnnotation");
         }
         ObjectVersions.Found found = versions.get(request, ObjectVersions.version(request));
