@@ -373,7 +373,9 @@
                     <require>libz.so.1()(64bit)</require>
                   </requires>
                   <recommends>
+                    <recommend>iproute</recommend>
                     <recommend>keepalived</recommend>
+                    <recommend>nftables</recommend>
                   </recommends>
                   <suggests>
                     <suggest>fuse3</suggest>

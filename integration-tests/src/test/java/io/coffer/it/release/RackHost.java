@@ -86,7 +86,7 @@ final class RackHost implements AutoCloseable {
         for (String serial : serials) {
             run("truncate", "--size=6G", serial);
         }
-        system = SystemdHost.boot(directory, name, network, number, mounts, "keepalived");
+        system = SystemdHost.boot(directory, name, network, number, mounts, "keepalived", "nftables");
     }
 
     /** Plugs in those drives that are not there, and lets the host see the file systems of all. */

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the root service {@code coffer-address} every second which addresses this host may hold, and at which priority. That service stops keepalived
+ * Tells the root service {@code coffer-address} twice a second which addresses this host may hold, and at which priority. That service stops keepalived
  * when the file is missing or no longer changes. Layout: {@code docs/internals/formats/shared-addresses.md}. Thread-safe.
  *
  * <p>It never waits for the metadata, so that it also works while the cluster has no majority.
@@ -33,7 +33,7 @@ public final class AddressSignal implements AutoCloseable {
 
     static final String SIGNAL_FILE = "addresses";
 
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration UNUSED_INTERVAL = Duration.ofHours(1);
 
     /** The other hosts need this time to learn of a new candidate. Until then it would hear no holder, and take the address. */
