@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Theft. One more round writes versions in compliance mode. A cluster then loses all system disks and a data disk, and is recovered with the
  *       other disks in other hosts. Then the {@link Thief} acts. The buckets with a window are recovered afterwards, and a further one is rolled back
  *       over {@link LostChunks}. Last come the {@link StolenKeys}.
- *   <li>Quiet checks. Without a fault, {@link Rights} are taken away, {@link Protocols} share objects, and {@link Copies} are made.
+ *   <li>Quiet checks. Without a fault, {@link Rights} are taken away, {@link Protocols} share objects, {@link Copies} are made, and a {@link Burst} comes.
  *   <li>Safeguards. Approvals are switched on, and the {@link Guards} race during five more faults. This needs {@code oathtool}. The short run on a single
  *       node leaves it out.
  *   <li>Wrong clock. The remote starts again after a {@link ClockJump}.
@@ -154,6 +154,7 @@ final class ModelRun {
         new Rights(scene).play();
         new Protocols(scene).play(ssh);
         new Copies(scene).play(setup);
+        new Burst(scene).play(setup);
         if (Suite.isThorough() || scene.store.isCluster()) {
             new Guards(scene).play(random, faults);
         }

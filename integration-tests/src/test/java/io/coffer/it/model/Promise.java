@@ -29,6 +29,7 @@ enum Promise {
     /** S3 may refuse a large object of Swift, but must not show its manifest. */
     PROTOCOLS("Every protocol sees the same object, and a partial change keeps its attributes"),
     COPIES("A copy has the bytes and the ETag of one whole version, also if its source is overwritten meanwhile"),
+    BURSTS("A burst may wait, but no request of it fails"),
     CLOCK("A start with a clock that is ahead expires nothing early"),
     /** The admin calls with the longest answers run side by side in every round. The single node has the smallest memory budget. */
     MEMORY("No process runs out of memory or ends by itself"),
