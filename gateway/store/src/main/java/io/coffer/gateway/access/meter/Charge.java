@@ -109,7 +109,7 @@ public final class Charge {
         }
         endTurn();
         slot.release();
-        transfer = metering.transfers().enter(Party.of(payer.account(), payer.tenant()));
+        transfer = metering.transfers().enter(Party.of(payer.account(), payer.tenant()), bytes);
         slot.reclaim();
     }
 

@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.share;
 
+import io.coffer.common.chunk.ChunkDescriptor;
+import io.coffer.common.concurrent.Carriers;
 import io.coffer.common.concurrent.Reminder;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metric.Measured;
@@ -16,14 +18,18 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  *
  * <p>A transfer holds a turn while the store works on one of its pieces, and none while it waits for its client. Older transfers go first, so a new one
- * begins only when those under way leave a turn unused. After {@link #QUEUED_TIME} a transfer goes on without turns, so that neither long nor stuck ones
+ * begins only when those under way leave a turn unused. After some seconds a transfer goes on without turns, so that neither long nor stuck ones
  * keep others out.
  */
 public final class TransferQueue implements Measured {
     /** A transfer of up to one piece needs no turn. */
     public static final int MAX_SHORT_BYTES = BufferPool.DEFAULT_DATA_BYTES;
 
-    static final Duration QUEUED_TIME = Duration.ofSeconds(5);
+    /** The time for which a transfer takes turns. Even a store that has just started completes most in that time. */
+    static final Duration QUEUED_TIME = Duration.ofSeconds(20);
+
+    /** A transfer that is longer than an extent, or of unknown length, may last for hours. It would keep others waiting for all that time. */
+    static final Duration QUEUED_TIME_IF_LONG = Duration.ofSeconds(5);
 
     /** The buffers and parity cells suffice for so many transfers at full speed. */
     private static final int TURNS = (int) MemoryBudget.PROCESS.buffers(64);
@@ -56,9 +62,14 @@ public final class TransferQueue implements Measured {
         return patience;
     }
 
-    /** Waits for the first turn of a transfer. SlowDown if it does not come in time. */
-    public Transfer enter(Party party) throws RequestException {
-        return new Transfer(turns.enter(party));
+    /**
+     * Waits for the first turn of a transfer. SlowDown if it does not come in time.
+     *
+     * @param bytes negative if unknown
+     */
+    public Transfer enter(Party party, long bytes) throws RequestException {
+        boolean isLong = bytes < 0 || bytes > ChunkDescriptor.MAX_WRITTEN_LENGTH;
+        return new Transfer(turns.enter(party), isLong ? QUEUED_TIME_IF_LONG : QUEUED_TIME);
     }
 
     void endOverdueTurns() {
@@ -79,6 +90,7 @@ public final class TransferQueue implements Measured {
 
     /** One admitted transfer. Used by its thread, which pauses it at the end. */
     public final class Transfer {
+        private final Duration queuedTime;
         private volatile Turns.Turn turn;
         private volatile long sinceNanos = ticker.nanos();
         private boolean paused;
@@ -86,7 +98,8 @@ public final class TransferQueue implements Measured {
         /** Whether it has had a second turn. An upload uses its first only to ask for the body, so its time counts from the second. */
         private boolean underWay;
 
-        private Transfer(Turns.Turn first) {
+        private Transfer(Turns.Turn first, Duration queuedTime) {
+            this.queuedTime = queuedTime;
             this.turn = first;
             work();
         }
@@ -98,7 +111,7 @@ public final class TransferQueue implements Measured {
         }
 
         private boolean isOverdue() {
-            return ticker.nanos() - sinceNanos > QUEUED_TIME.toNanos();
+            return ticker.nanos() - sinceNanos > queuedTime.toNanos();
         }
 
         public boolean isWorking() {
@@ -116,9 +129,13 @@ public final class TransferQueue implements Measured {
 
         /** Waits for a turn for the next piece. It is never refused, because the client has begun to send or to receive. */
         public void resume() {
-            if (!paused || underWay && isOverdue()) {
-                return;
+            if (paused && (!underWay || !isOverdue())) {
+                awaitTurn();
             }
+            Carriers.giveWay();
+        }
+
+        private void awaitTurn() {
             try {
                 Turns.Turn next = turn.again();
                 if (!underWay) {

@@ -9,14 +9,19 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class TransferQueueTest {
     private static final Party ONE = new Party("one", "");
     private static final Party OTHER = new Party("other", "");
+    private static final long LENGTH = 8 << 20;
 
     private final AtomicLong nanos = new AtomicLong();
     private final TransferQueue queue = new TransferQueue(1, Duration.ofMinutes(1), nanos::get);
@@ -46,9 +51,9 @@ class TransferQueueTest {
 
     @Test
     void aTransferThatWaitsForItsClientLetsAnotherBeginAndThenGoesAheadOfLaterOnes() throws Exception {
-        Transfer first = queue.enter(ONE);
-        Future<Transfer> second = queued(() -> queue.enter(ONE));
-        Future<Transfer> third = queued(() -> queue.enter(ONE));
+        Transfer first = queue.enter(ONE, LENGTH);
+        Future<Transfer> second = queued(() -> queue.enter(ONE, LENGTH));
+        Future<Transfer> third = queued(() -> queue.enter(ONE, LENGTH));
 
         first.pause();
         Transfer running = second.get();
@@ -63,10 +68,10 @@ class TransferQueueTest {
 
     @Test
     void anotherCustomerDoesNotWaitBehindABurst() throws Exception {
-        Transfer first = queue.enter(ONE);
-        Future<Transfer> second = queued(() -> queue.enter(ONE));
-        Future<Transfer> third = queued(() -> queue.enter(ONE));
-        Future<Transfer> other = queued(() -> queue.enter(OTHER));
+        Transfer first = queue.enter(ONE, LENGTH);
+        Future<Transfer> second = queued(() -> queue.enter(ONE, LENGTH));
+        Future<Transfer> third = queued(() -> queue.enter(ONE, LENGTH));
+        Future<Transfer> other = queued(() -> queue.enter(OTHER, LENGTH));
 
         first.pause();
         second.get().pause();
@@ -77,39 +82,41 @@ class TransferQueueTest {
 
     @Test
     void aLongTransferGoesOnWithoutTurns() throws Exception {
-        Transfer old = queue.enter(ONE);
+        Transfer old = queue.enter(ONE, 1 << 30);
         old.pause();
         old.resume();
         old.pause();
-        letQueuedTimePass();
-        Transfer young = queue.enter(ONE);
+        nanos.addAndGet(TransferQueue.QUEUED_TIME_IF_LONG.toNanos() + 1);
+        Transfer young = queue.enter(ONE, LENGTH);
 
         old.resume();
 
-        assertThat(old.isWorking()).isFalse();
+        assertThat(queue.metrics().value("coffer.admission.running")).isOne();
+        assertThat(queue.metrics().value("coffer.admission.refused")).isZero();
+        old.pause();
         young.pause();
     }
 
     @Test
     void anUploadThatWaitsForItsFirstPieceDoesNotGrowOld() throws Exception {
-        Transfer asking = queue.enter(ONE);
+        Transfer asking = queue.enter(ONE, LENGTH);
         asking.pause();
         letQueuedTimePass();
-        Transfer other = queue.enter(ONE);
+        Transfer other = queue.enter(ONE, LENGTH);
 
         Future<Transfer> resumed = resuming(asking);
         other.pause();
         resumed.get().pause();
         asking.resume();
 
-        assertThat(asking.isWorking()).isTrue();
+        assertThat(queue.metrics().value("coffer.admission.running")).isOne();
         asking.pause();
     }
 
     @Test
     void aStuckTransferLosesItsTurn() throws Exception {
-        Transfer stuck = queue.enter(ONE);
-        Future<Transfer> next = queued(() -> queue.enter(ONE));
+        Transfer stuck = queue.enter(ONE, LENGTH);
+        Future<Transfer> next = queued(() -> queue.enter(ONE, LENGTH));
 
         letQueuedTimePass();
 
@@ -122,14 +129,43 @@ class TransferQueueTest {
     @Test
     void onlyATransferThatHasNotBegunIsRefused() throws Exception {
         TransferQueue impatient = new TransferQueue(1, Duration.ZERO, nanos::get);
-        Transfer begun = impatient.enter(ONE);
+        Transfer begun = impatient.enter(ONE, LENGTH);
         begun.pause();
-        Transfer running = impatient.enter(ONE);
+        Transfer running = impatient.enter(ONE, LENGTH);
 
         begun.resume();
 
-        assertThatThrownBy(() -> impatient.enter(ONE))
+        assertThatThrownBy(() -> impatient.enter(ONE, LENGTH))
                 .isInstanceOfSatisfying(RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
         running.pause();
+        begun.pause();
+    }
+
+    /** Such transfers never leave their carriers by themselves. */
+    @Test
+    void transfersThatNeverWaitForTheStoreLetOtherThreadsRun() throws Exception {
+        int turns = 2 * Runtime.getRuntime().availableProcessors();
+        TransferQueue wide = new TransferQueue(turns, Duration.ofMinutes(1), nanos::get);
+        AtomicBoolean over = new AtomicBoolean();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            try {
+                for (int i = 0; i < 4 * turns; i++) {
+                    var _ = threads.submit(() -> {
+                        Transfer transfer = wide.enter(ONE, LENGTH);
+                        while (!over.get()) {
+                            transfer.pause();
+                            transfer.resume();
+                        }
+                        transfer.pause();
+                        return null;
+                    });
+                }
+                for (int i = 0; i < 10; i++) {
+                    assertThat(threads.submit(() -> true).get(30, TimeUnit.SECONDS)).isTrue();
+                }
+            } finally {
+                over.set(true);
+            }
+        }
     }
 }
