@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExtentRuns implements AutoCloseable {
     private final ChunkReads reads;
     private final ExtentSlice slice;
+    private final ChunkRange first;
     private final Striping striping;
     private final long start;
     private final long end;
@@ -26,26 +27,31 @@ public final class ExtentRuns implements AutoCloseable {
     /** By the index of the chunk in the code. */
     private final ChunkReads.@Nullable Run[] sources;
 
+    /** The places that could not be asked yet, as for lack of a lane, by the same index. */
+    private final ReadOrder.@Nullable Copy[] unasked;
+
     /** @param order all places of the volume, the most promising first */
     ExtentRuns(ChunkReads reads, ExtentSlice slice, ChunkRange first, List<ReadOrder.Copy> order) {
         ProtectionScheme scheme = first.volume().scheme();
         boolean copies = scheme.layout() instanceof ProtectionScheme.Replicated;
         this.reads = reads;
         this.slice = slice;
+        this.first = first;
         this.striping = new Striping(slice.lengthOnDisks(), scheme.readQuorum());
         this.start = first.position();
         long wanted = start + first.length() + (copies ? first.hint().ahead() : first.ahead());
         this.end = slice.seal().isNone() ? wanted : endOfSealedBlock(slice, wanted);
         this.sources = new ChunkReads.Run[striping.data()];
+        this.unasked = new ReadOrder.Copy[striping.data()];
         if (copies) {
-            open(0, first, order.getFirst());
+            open(0, start, order.getFirst());
         } else if (!CodedReader.lacksData(scheme, order)) {
             BitSet asked = new BitSet();
             for (ReadOrder.Copy copy : order) {
                 int index = first.piece(copy);
                 if (index < sources.length && !asked.get(index)) {
                     asked.set(index);
-                    open(index, first, copy);
+                    open(index, start, copy);
                 }
             }
         }
@@ -58,9 +64,20 @@ public final class ExtentRuns implements AutoCloseable {
                 + Math.min(blocks * SealedLayout.BLOCK_BYTES, SealedLayout.openLength(slice.extentLength()));
     }
 
-    private void open(int index, ChunkRange first, ReadOrder.Copy copy) {
-        long from = striping.bytesBefore(index, start);
+    private void open(int index, long position, ReadOrder.Copy copy) {
+        long from = striping.bytesBefore(index, position);
         sources[index] = reads.openRun(first.part(from, (int) (striping.bytesBefore(index, end) - from)), copy);
+        unasked[index] = sources[index] == null ? copy : null;
+    }
+
+    /** Tries again to open the runs that could not be opened, from a range of this stretch on. Those that have failed stay closed. */
+    public void openMissing(ExtentRange next) {
+        for (int index = 0; index < unasked.length; index++) {
+            ReadOrder.Copy copy = unasked[index];
+            if (copy != null) {
+                open(index, slice.packStart() + next.position(), copy);
+            }
+        }
     }
 
     /** Whether a range begins in this stretch. */

@@ -50,6 +50,9 @@ final class ReadAhead {
     /** A read that takes longer has probably waited for a disk that seeks. */
     private static final Duration SEEK = Duration.ofMillis(5);
 
+    /** Missing runs are asked for again after so many ranges, by when their lanes are probably open. */
+    static final int RANGES_PER_ATTEMPT = 16;
+
     private final ExtentReader extents;
     private final ReadAheadBudget share;
 
@@ -65,6 +68,7 @@ final class ReadAhead {
     private @Nullable ExtentRuns following;
 
     private int rangesUntilRuns;
+    private int rangesSinceAttempt;
 
     /** The depth for the slice that was last measured. */
     private int depth = DEPTH;
@@ -112,12 +116,20 @@ final class ReadAhead {
             turnTo(following);
             following = null;
         }
+        if (runs != null && runs.spans(range) && ++rangesSinceAttempt >= RANGES_PER_ATTEMPT && !isStalled()) {
+            rangesSinceAttempt = 0;
+            runs.openMissing(range);
+        }
         PooledBuffer buffer = isBrought(range) || isQueued(range) ? null : extents.readNearby(range);
         if (buffer != null) {
             drop();
         } else {
             if (!(underWay && isStalled())) {
                 openRuns(range);
+            }
+            if (isBrought(range) && isQueued(range)) {
+                // It was read ahead before its run was open.
+                drop();
             }
             buffer = isBrought(range) ? extents.read(range, runs) : fetch(range, take(range), plan, underWay);
         }
@@ -127,7 +139,7 @@ final class ReadAhead {
         return buffer;
     }
 
-    /** Runs are asked for once in each stretch. */
+    /** Asks for the runs of a new stretch. */
     private void openRuns(ExtentRange range) throws RequestException {
         if (!range.isBehindSlice() && rangesUntilRuns == 0 && (runs == null || !runs.spans(range))) {
             closeRuns();
@@ -138,6 +150,7 @@ final class ReadAhead {
     private void turnTo(@Nullable ExtentRuns opened) {
         closeRuns();
         runs = opened;
+        rangesSinceAttempt = 0;
         if (opened != null && !opened.isEmpty()) {
             drop();
         }

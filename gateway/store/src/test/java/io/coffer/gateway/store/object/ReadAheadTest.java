@@ -469,6 +469,21 @@ class ReadAheadTest extends ObjectDataFixture {
         assertThat(store.hints).as("the reads of tags").hasSize(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"replica-3,1", "ec-2+2,2"})
+    void aDownloadThatFoundNoLaneTakesRunsLater(String scheme, int chunks) throws Exception {
+        given(scheme, 30 * PIECE, 30 * PIECE);
+        SourceBody source = pausedAfter(2);
+
+        members.forEach(member -> store.sendRuns.add(member.disk()));
+
+        for (int i = 2; i < 30; i++) {
+            assertThat(source.read()).isEqualTo(ByteBuffer.wrap(content, i * PIECE, PIECE));
+        }
+        assertThat(store.runs).hasSize(chunks).allMatch(run -> run.unread() == 0);
+        awaitThat(() -> pool.inUse() == 1);
+    }
+
     @Test
     void aReaderThatHasPausedGetsRunsAgainOnceItKeepsReading() throws Exception {
         given("replica-3", 30 * PIECE, 30 * PIECE);
