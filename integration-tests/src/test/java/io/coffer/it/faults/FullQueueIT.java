@@ -12,10 +12,12 @@ import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,20 +38,22 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /**
- * One of four drives of a single node answers nothing, and its queue is full, so that even the start of a read blocks. It is a loop device whose
+ * One of three drives of a single node answers nothing, and its queue is full, so that even the start of a read blocks. It is a loop device whose
  * file lies on a frozen file system. A frozen file system alone would go on serving reads.
  */
 @OwnStore
 @Tag(Suite.STORAGE)
 class FullQueueIT {
     private static final Duration SOON = Duration.ofMinutes(1);
-    private static final int OBJECTS = 8;
     private static final int CARRIERS = 2;
+
+    /** The copies take turns, so many more than {@link #CARRIERS} of them go to the drive. */
+    private static final int READS = 32;
 
     @TempDir
     private Path temp;
 
-    private final byte[] content = new byte[4 << 20];
+    private final byte[] content = new byte[2 << 20];
 
     @Test
     void requestsAndProbesAreAnsweredWhileTheDriveHangs() throws Exception {
@@ -62,11 +66,13 @@ class FullQueueIT {
                         new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
                 ExecutorService threads = Executors.newCachedThreadPool()) {
             String bucket = store.newBucket();
-            for (int number = 0; number < OBJECTS; number++) {
-                put(store, bucket, "old-" + number);
-            }
-            // The segments are open from here on, which a read from the page cache needs.
-            check(store, bucket, "old-0", 0);
+            put(store, bucket, "old");
+            // A read from the page cache needs an open segment.
+            List<String> unread = bytesRead(process);
+            Awaitility.await().until(() -> {
+                check(store, bucket, "old", 0);
+                return !bytesRead(process).equals(unread);
+            });
             Files.write(drive.root().resolve("filler"), new byte[8 << 20]);
             LoopFileSystem.run(List.of("sync", "--file-system", drive.root().toString()));
             dropCaches(drive.root());
@@ -75,10 +81,9 @@ class FullQueueIT {
             Future<?> filling;
             try (AutoCloseable _ = outer.freeze()) {
                 filling = fillQueue(drive, threads);
-                for (int number = 0; number < 2 * OBJECTS; number++) {
-                    String key = "old-" + number % OBJECTS;
-                    int from = number / OBJECTS * content.length / 2;
-                    requests.add(threads.submit(() -> check(store, bucket, key, from)));
+                for (int number = 0; number < READS; number++) {
+                    int from = number * (content.length / READS);
+                    requests.add(threads.submit(() -> check(store, bucket, "old", from)));
                 }
                 requests.add(threads.submit(() -> put(store, bucket, "new")));
                 Awaitility.await().atMost(SOON).until(() -> {
@@ -98,14 +103,19 @@ class FullQueueIT {
 
     private StoreProcess start(LoopFileSystem drive) throws IOException, InterruptedException {
         return StoreProcess.start(
-                List.of(
-                        temp.resolve("one"),
-                        temp.resolve("two"),
-                        temp.resolve("three"),
-                        drive.root().resolve("hangs")),
+                List.of(temp.resolve("one"), temp.resolve("two"), drive.root().resolve("hangs")),
                 Map.of(
                         "COFFER_JAVA_OPTS",
                         CofferCommand.SHORT_LIVED + " -Djdk.virtualThreadScheduler.parallelism=" + CARRIERS));
+    }
+
+    private static List<String> bytesRead(StoreProcess process) throws IOException {
+        try (InputStream metrics = process.admin().resolve("/metrics").toURL().openStream()) {
+            return new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.matches("coffer_disk_read_bytes_total.*hangs.*"))
+                    .toList();
+        }
     }
 
     /** The device serves its requests in turn, so all wait behind one write. The reads have gaps, so that they cannot be merged. */
