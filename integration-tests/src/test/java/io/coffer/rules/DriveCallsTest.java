@@ -58,15 +58,18 @@ final class DriveCallsTest {
                         "NativeMemory", // It and the next ones use only memory, sockets or the files of tests.
                         "ArpTable",
                         "LaneBuffers",
+                        "LaneBuffers",
                         "NotifySocket",
                         "IndexMemory",
                         "StoreResources",
                         "ShiftedClock",
-                        "RocksTable", // It and the next ones read only RocksDB's caches, unless a platform thread calls them.
+                        "RocksTable", // It and the next ones read only RocksDB's caches, unless a platform thread calls
+                        // them.
                         "GroupStore",
                         "Snapshot",
                         "StoredRows",
-                        "CheckpointCopy", // It and the next ones run in jobs, or on the threads of Raft and of copies and backups.
+                        "CheckpointCopy", // It and the next ones run in jobs, or on the threads of Raft and of copies
+                        // and backups.
                         "CheckpointFiles",
                         "CheckpointInbox",
                         "CheckpointOffers",

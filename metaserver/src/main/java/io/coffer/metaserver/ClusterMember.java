@@ -136,7 +136,8 @@ final class ClusterMember implements Closeable, Measured {
         this.client = new ShortcutMetadataClient(parts.members(), parts.local(), remote);
         this.heartbeats = new Heartbeats(parts.ticker(), clock);
         // Platform threads, because a cut reads this server's logs.
-        Executor cutting = new ElasticPool(new NamedThreads("log-cut"), ElasticPool.UNBOUNDED, 0, Duration.ofSeconds(30));
+        Executor cutting =
+                new ElasticPool(new NamedThreads("log-cut"), ElasticPool.UNBOUNDED, 0, Duration.ofSeconds(30));
         this.cuts = new LogCuts(this::logSources, cutting, Ticker.SYSTEM, clock);
         this.images = new ClusterImages(identity.node(), parts.images(), cuts, remote, clock, parts.random());
         opened.add(remote);

@@ -278,7 +278,8 @@ final class Libc {
         if ((long) cachestat.invokeExact(STATE.get(), SYS_CACHESTAT, (long) fd, range, counts, 0L) != 0) {
             return NOWAIT_STARTS_NO_IO;
         }
-        return counts.get(ValueLayout.JAVA_LONG, 0) == Math.ceilDiv(position + length, pageBytes) - position / pageBytes;
+        return counts.get(ValueLayout.JAVA_LONG, 0)
+                == Math.ceilDiv(position + length, pageBytes) - position / pageBytes;
     }
 
     long pwrite(int fd, MemorySegment source, long position, String path) throws IOException {

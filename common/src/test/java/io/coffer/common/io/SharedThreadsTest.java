@@ -61,8 +61,9 @@ final class SharedThreadsTest {
 
     @Test
     void aFileCallOnAnEventLoopFailsInTests() {
-        Future<Boolean> call =
-                EventLoops.ADMIN.group().submit(() -> RealFileSystem.at(directory).exists("any"));
+        Future<Boolean> call = EventLoops.ADMIN
+                .group()
+                .submit(() -> RealFileSystem.at(directory).exists("any"));
         assertThatThrownBy(call::get).hasRootCauseInstanceOf(AssertionError.class);
     }
 }

@@ -124,7 +124,13 @@ class FullQueueIT {
                 .resolve(Path.of(Files.getFileStore(drive.root()).name()).getFileName());
         Future<?> writing = threads.submit(() -> {
             LoopFileSystem.run(List.of(
-                    "dd", "if=/dev/zero", "of=" + drive.root() + "/filler", "bs=4K", "count=1", "oflag=direct", "conv=notrunc"));
+                    "dd",
+                    "if=/dev/zero",
+                    "of=" + drive.root() + "/filler",
+                    "bs=4K",
+                    "count=1",
+                    "oflag=direct",
+                    "conv=notrunc"));
             return true;
         });
         Awaitility.await().until(() -> inFlight(device) > 0);
@@ -136,7 +142,8 @@ class FullQueueIT {
             }
             return writing.get();
         });
-        int room = Integer.parseInt(Files.readString(device.resolve("queue/nr_requests")).strip());
+        int room = Integer.parseInt(
+                Files.readString(device.resolve("queue/nr_requests")).strip());
         Awaitility.await().until(() -> inFlight(device) >= room / 2);
         return reading;
     }

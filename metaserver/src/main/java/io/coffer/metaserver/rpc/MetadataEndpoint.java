@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
  * for the calls that open, close and copy groups or read their logs: they keep their thread while RocksDB and Ratis use the disk.
  */
 public final class MetadataEndpoint implements Closeable {
-    private static final Set<String> ON_DISK = 
+    private static final Set<String> ON_DISK =
             Set.of(GroupsGrpc.SERVICE_NAME, ImagesGrpc.SERVICE_NAME, LogsGrpc.SERVICE_NAME);
 
     private final Server server;
