@@ -77,6 +77,13 @@ final class NotifySocket {
         rights.setAtIndex(JAVA_INT, 4, attached);
         long rightsBytes = attached == NO_DESCRIPTOR ? 0 : rights.byteSize();
         return arena.allocateFrom(
-                JAVA_LONG, address.address(), address.byteSize(), vector.address(), 1, rights.address(), rightsBytes, 0);
+                JAVA_LONG,
+                address.address(),
+                address.byteSize(),
+                vector.address(),
+                1,
+                rights.address(),
+                rightsBytes,
+                0);
     }
 }

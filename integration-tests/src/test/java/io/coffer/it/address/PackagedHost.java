@@ -63,6 +63,8 @@ final class PackagedHost implements AutoCloseable {
 
     record Result(int exitCode, String output) {}
 
+    record Key(String accessKey, String secretKey) {}
+
     PackagedHost(HostNetwork network, int number, Path temp) throws IOException {
         this.name = "store-" + number;
         this.address = network.address(number);
@@ -81,8 +83,9 @@ final class PackagedHost implements AutoCloseable {
                 .orElseThrow()
                 .replaceAll("(^.*=| )CAP_", ",+")
                 .toLowerCase(Locale.ROOT);
-        spawn("while sleep 0.5; do [ ! -e /run/coffer-gateway/addresses ] || setpriv --bounding-set=-all%s %s; done"
-                .formatted(capabilities, PACKAGE.resolve("bin/coffer-address")));
+        spawn(
+                "while sleep 0.5; do [ ! -e /run/coffer-gateway/addresses ] || nice -n -10 setpriv --bounding-set=-all%s %s; done"
+                        .formatted(capabilities, PACKAGE.resolve("bin/coffer-address")));
     }
 
     private ProcessBuilder shell(String script) {
@@ -160,6 +163,27 @@ final class PackagedHost implements AutoCloseable {
     /** Unlike systemd, this leaves the gateway's file in place. */
     void kill() {
         Objects.requireNonNull(node).destroyForcibly().onExit().join();
+    }
+
+    /** Kills the node, and removes the gateway's file as systemd does. */
+    void crash() throws IOException {
+        kill();
+        Files.deleteIfExists(file("/run/coffer-gateway/addresses"));
+    }
+
+    /** Stops the node until the result is closed. */
+    AutoCloseable freeze() {
+        long pid = Objects.requireNonNull(node).pid();
+        sh("kill -STOP " + pid);
+        return () -> sh("kill -CONT " + pid);
+    }
+
+    /** The root account's key, which only the host of {@code coffer setup} has. */
+    Key rootKey() throws IOException {
+        List<String> lines = Files.readAllLines(file("/var/lib/coffer/metaserver/keys/root"));
+        return new Key(
+                lines.get(lines.size() - 2).replaceFirst(".* ", ""),
+                lines.getLast().replaceFirst(".* ", ""));
     }
 
     /** Asks the kernel. */

@@ -124,7 +124,7 @@ class SharedAddressIT {
     }
 
     private void beginBackups() throws IOException {
-        Key root = root();
+        PackagedHost.Key root = host(1).rootKey();
         String command =
                 "AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s RESTIC_PASSWORD=secret restic --no-cache --cacert /run/ca.pem -r s3:https://%s:9000/backups "
                         .formatted(root.accessKey(), root.secretKey(), NAME);
@@ -302,18 +302,9 @@ class SharedAddressIT {
     }
 
     private String signed(String service, String target) throws IOException {
-        Key root = root();
+        PackagedHost.Key root = host(1).rootKey();
         return curl(target)
                 + " -H x-amz-content-sha256:UNSIGNED-PAYLOAD --aws-sigv4 aws:amz:us-east-1:%s -u %s:%s"
                         .formatted(service, root.accessKey(), root.secretKey());
     }
-
-    private Key root() throws IOException {
-        List<String> lines = Files.readAllLines(host(1).file("/var/lib/coffer/metaserver/keys/root"));
-        return new Key(
-                lines.get(lines.size() - 2).replaceFirst(".* ", ""),
-                lines.getLast().replaceFirst(".* ", ""));
-    }
-
-    private record Key(String accessKey, String secretKey) {}
 }

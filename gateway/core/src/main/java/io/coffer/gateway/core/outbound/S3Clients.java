@@ -25,7 +25,8 @@ public final class S3Clients {
     static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
     static final int MAX_CONNECTIONS = 512;
 
-    // The pauses of a request add up to about a second, in which a shared address moves. Callers repeat their work after longer outages.
+    // The pauses of a request add up to about a second, in which a shared address moves. Callers repeat their work
+    // after longer outages.
     private static final int ATTEMPTS = 4;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration FIRST_THROTTLED_PAUSE = Duration.ofMillis(500);
@@ -75,7 +76,8 @@ public final class S3Clients {
         return AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(ATTEMPTS)
                 .backoffStrategy(BackoffStrategy.exponentialDelayHalfJitter(FIRST_PAUSE, LONGEST_PAUSE))
-                .throttlingBackoffStrategy(BackoffStrategy.exponentialDelayHalfJitter(FIRST_THROTTLED_PAUSE, LONGEST_PAUSE))
+                .throttlingBackoffStrategy(
+                        BackoffStrategy.exponentialDelayHalfJitter(FIRST_THROTTLED_PAUSE, LONGEST_PAUSE))
                 .build();
     }
 }

@@ -63,7 +63,7 @@ public interface LocalNetwork {
         if (!hasKeepalived()) {
             return Optional.of(
                     "the shared address " + address
-                            + " needs keepalived on every host with a gateway: install it with 'apt install keepalived' or 'dnf install keepalived'");
+                            + " needs keepalived on every host with a gateway: install it with 'apt install keepalived nftables' or 'dnf install keepalived nftables'");
         }
         List<Link> links = links();
         return linkFor(address, links).isPresent()

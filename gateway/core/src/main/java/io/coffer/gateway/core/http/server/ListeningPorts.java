@@ -79,7 +79,8 @@ public final class ListeningPorts {
                         "can't listen on " + address + ": " + opened.cause().getMessage(), opened.cause());
             }
             this.channel = opened.channel();
-            this.name = name(new InetSocketAddress(address.getAddress(), address().getPort()));
+            this.name =
+                    name(new InetSocketAddress(address.getAddress(), address().getPort()));
         }
 
         InetSocketAddress address() {

@@ -307,7 +307,8 @@ class HttpServerTest {
     void every503TellsTheSdksHowLongToPause(String retryAfter, long leastMillis) throws Exception {
         Headers headers = retryAfter.isEmpty() ? Headers.EMPTY : Headers.of("Retry-After", retryAfter);
         try (RunningServer server = RunningServer.of(exchange -> exchange.send(
-                        new ResponseHead(Integer.parseInt(exchange.head().target().substring(1)), headers),
+                        new ResponseHead(
+                                Integer.parseInt(exchange.head().target().substring(1)), headers),
                         ByteBuffer.allocate(0)));
                 RawClient client = server.connect()) {
             assertThat(Long.parseLong(client.get("/503").headers().getOrDefault("x-amz-retry-after", "0")))
