@@ -58,7 +58,6 @@ final class DriveCallsTest {
                         "NativeMemory", // It and the next ones use only memory, sockets or the files of tests.
                         "ArpTable",
                         "LaneBuffers",
-                        "LaneBuffers",
                         "NotifySocket",
                         "IndexMemory",
                         "StoreResources",

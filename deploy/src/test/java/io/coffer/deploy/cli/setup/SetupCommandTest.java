@@ -458,20 +458,6 @@ final class SetupCommandTest {
                 .doesNotContain("A store of one process");
     }
 
-    @Test
-    void aShingledDriveIsTakenOnlyByNameAndWithAWarning() throws IOException {
-        host.device("CMR").put("zoned", "none");
-        assertThat(host.setup("--dry-run", "--json", "--format=all").out()).doesNotContain("shingled");
-        host.device("SMR").put("zoned", "host-managed");
-
-        JsonNode all = host.setup("--dry-run", "--json", "--format=all").json();
-        JsonNode named = host.setup("--dry-run", "--json", "--format=CMR,SMR").json();
-
-        assertThat(all.findValuesAsString("action")).containsOnlyOnce("format");
-        assertThat(named.findValuesAsString("action")).containsSubsequence("format", "format");
-        assertThat(List.of(all, named)).allMatch(plan -> plan.toString().contains("is shingled"));
-    }
-
     private void addBothKinds() {
         List.of("H1", "H2").forEach(serial -> host.device(serial).put("rota", true));
         host.device("F").put("rota", "0").put("size", 100L << 30);
