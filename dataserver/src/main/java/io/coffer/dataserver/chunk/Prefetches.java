@@ -95,6 +95,10 @@ final class Prefetches {
                 fetched = Math.min(from + runBytes, segment.covered());
                 counter.accept(fetched - from + AccessTimer.ACCESS_BYTES);
                 segment.file().prefetch(from, fetched - from);
+            } else if (position < fetched) {
+                // Clients may have evicted the run, and each piece of it would then wait behind them.
+                long bytes = Math.min(fetched - position, 2L * DataserverLimits.SCAN_BUFFER_BYTES);
+                segment.file().prefetch(position, bytes);
             }
         }
     }
