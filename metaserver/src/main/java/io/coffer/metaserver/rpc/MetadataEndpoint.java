@@ -26,7 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The port at which a metaserver serves. Every call runs on a virtual thread of its own, but for heartbeats, which must not wait for one, and
+ * The port at which a metaserver serves. Every call runs on a virtual thread of its own, but for pings and heartbeats, which must not wait for one, and
  * for the calls that open, close and copy groups or read their logs: they keep their thread while RocksDB and Ratis use the disk.
  */
 public final class MetadataEndpoint implements Closeable {
@@ -57,6 +57,7 @@ public final class MetadataEndpoint implements Closeable {
                     public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
                         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
                         if (method.equals(MetadataGrpc.getExchangeMethod())
+                                || method.equals(MetadataGrpc.getPingMethod())
                                 || method.equals(GroupsGrpc.getReachMethod())) {
                             return Runnable::run;
                         }

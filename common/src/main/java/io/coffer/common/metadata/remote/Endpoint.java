@@ -272,6 +272,7 @@ final class Endpoint {
 
     private final class Pong implements StreamObserver<PingReply> {
         private final Connection pinged;
+        private final long sentNanos = ticker.nanos();
 
         Pong(Connection pinged) {
             this.pinged = pinged;
@@ -296,6 +297,10 @@ final class Endpoint {
             lock.lock();
             try {
                 pinged.pinging = false;
+                if (!suspect && pinged.heardNanos - sentNanos > 0) {
+                    // Other answers have come meanwhile, so the server or this process is merely busy.
+                    return;
+                }
                 suspect |= pinged == connection;
                 drop(pinged, "it doesn't answer");
                 reminder.within(MetadataClientLimits.TICK);
