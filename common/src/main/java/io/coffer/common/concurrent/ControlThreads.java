@@ -11,7 +11,8 @@ public final class ControlThreads {
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     /** Tasks may block. Their owners bound their number. */
-    public static final Executor POOL = new ElasticPool(new NamedThreads("control-task"), ElasticPool.UNBOUNDED, 0, IDLE);
+    public static final Executor POOL =
+            new ElasticPool(new NamedThreads("control-task"), ElasticPool.UNBOUNDED, 0, IDLE);
 
     private ControlThreads() {}
 }

@@ -106,7 +106,12 @@ final class ApiLayer {
         };
         ids = new RequestIds(parts.clock(), parts.random());
         metering = new Metering(
-                features.usage, features.rateShares, access.overload, access.transfers, store.buckets::tenantOf, Metering.PATIENCE);
+                features.usage,
+                features.rateShares,
+                access.overload,
+                access.transfers,
+                store.buckets::tenantOf,
+                Metering.PATIENCE);
         s3 = s3();
         bridge = new S3Bridge(s3);
         swift = swift();

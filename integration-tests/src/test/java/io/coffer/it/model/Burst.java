@@ -48,7 +48,8 @@ final class Burst {
         }
         boolean served = answer.status() == 200 && Arrays.equals(answer.body(), bytes);
         if (!served) {
-            scene.report(Finding.of(Promise.BURSTS, target + " got " + answer.status() + " and " + answer.body().length + " bytes"));
+            scene.report(Finding.of(
+                    Promise.BURSTS, target + " got " + answer.status() + " and " + answer.body().length + " bytes"));
         }
         scene.journal.count("transfer in a burst", served);
     }

@@ -50,7 +50,11 @@ public final class Heartbeats {
      * @param offsetMillis the offset of the node's clock from this host's
      * @param behindSinceNanos the time of the first of the latest heartbeats that all seemed to be behind that offset; null if the last one was not
      */
-    private record Heard(long atNanos, List<DiskStatus> disks, long offsetMillis, @Nullable Long behindSinceNanos) {
+    private record Heard(
+            long atNanos,
+            List<DiskStatus> disks,
+            long offsetMillis,
+            @Nullable Long behindSinceNanos) {
         /** A delayed heartbeat looks like a clock that is behind, so a lower offset counts only when it lasts. */
         Heard after(Heard last) {
             long since = last.behindSinceNanos == null ? atNanos : last.behindSinceNanos;
@@ -70,7 +74,10 @@ public final class Heartbeats {
         long own = clock.ownMillis();
         // A node that is not in the map is dropped at the next poll. Until then, this limit bounds the memory.
         if (heard.size() < NodeLimits.NODES || heard.containsKey(heartbeat.node())) {
-            heard.merge(heartbeat.node(), new Heard(ticker.nanos(), heartbeat.disks(), heartbeat.millis() - own, null), (last, now) -> now.after(last));
+            heard.merge(
+                    heartbeat.node(),
+                    new Heard(ticker.nanos(), heartbeat.disks(), heartbeat.millis() - own, null),
+                    (last, now) -> now.after(last));
         }
         OptionalLong offset = offsetMillis();
         return offset.isPresent() ? own + offset.getAsLong() : UNKNOWN;

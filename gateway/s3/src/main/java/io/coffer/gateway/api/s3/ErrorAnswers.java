@@ -31,7 +31,7 @@ final class ErrorAnswers {
                 switch (broken.reason()) {
                     case INCOMPLETE, MALFORMED -> new RequestException(RequestError.INCOMPLETE_BODY);
                     case TIMEOUT -> new RequestException(RequestError.REQUEST_TIMEOUT);
-            case OVERLOADED -> new RequestException(RequestError.SLOW_DOWN);
+                    case OVERLOADED -> new RequestException(RequestError.SLOW_DOWN);
                 };
             default -> {
                 LOG.error("{} failed", facts.operation(), failure);

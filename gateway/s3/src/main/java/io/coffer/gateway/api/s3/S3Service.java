@@ -86,7 +86,8 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.metrics = new MetricSet();
         this.ids = parts.ids();
         this.metering = parts.metering();
-        this.admission = new Admission(settings.maxInFlight(), metering.transfers().patience(), parts.shares(), parts.buckets()::tenantOf);
+        this.admission = new Admission(
+                settings.maxInFlight(), metering.transfers().patience(), parts.shares(), parts.buckets()::tenantOf);
         this.shared = new RequestSteps.Shared(
                 new SwitchGate(parts.switches(), parts.senders()),
                 new Cors(parts.buckets(), parts.documents(), settings.corsOrigins()),

@@ -75,7 +75,8 @@ final class BurstTest {
 
     private void awaitStandstill() {
         await().until(() -> threads.stream()
-                .allMatch(thread -> Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING).contains(thread.getState())));
+                .allMatch(thread ->
+                        Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING).contains(thread.getState())));
     }
 
     private void assertAllAreServed() throws InterruptedException {
@@ -85,7 +86,8 @@ final class BurstTest {
         }
         assertThat(burst).extracting(FakeExchange::status).containsOnly(200);
         assertThat(service.metrics().value("coffer.s3.requests.available")).isEqualTo(SLOTS);
-        assertThat(fixture.metering.transfers.metrics().value("coffer.admission.running")).isZero();
+        assertThat(fixture.metering.transfers.metrics().value("coffer.admission.running"))
+                .isZero();
     }
 
     @ParameterizedTest

@@ -303,7 +303,8 @@ public final class ExtentPlacer {
                 return Optional.empty();
             }
         }
-        Patience patience = patienceByKind.computeIfAbsent(volume.policy(), _ -> new Patience(places.health().ticker()));
+        Patience patience = patienceByKind.computeIfAbsent(
+                volume.policy(), _ -> new Patience(places.health().ticker()));
         return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map, patience, defers));
     }
 

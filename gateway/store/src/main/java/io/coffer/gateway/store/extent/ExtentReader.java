@@ -58,7 +58,8 @@ public final class ExtentReader {
         return read(range, runs, List.of());
     }
 
-    private PooledBuffer read(ExtentRange range, @Nullable ExtentRuns runs, List<Integer> missed) throws ChunkException, RequestException {
+    private PooledBuffer read(ExtentRange range, @Nullable ExtentRuns runs, List<Integer> missed)
+            throws ChunkException, RequestException {
         if (range.of().volume().isTier()) {
             return readRemote(range);
         }
@@ -114,7 +115,10 @@ public final class ExtentReader {
             return Duration.ZERO;
         }
         return order(map, volume, range.of(), steadyTurn(volume, range)).stream()
-                .limit(volume.scheme().readQuorum() == 1 ? 1 : volume.scheme().layout().width())
+                .limit(
+                        volume.scheme().readQuorum() == 1
+                                ? 1
+                                : volume.scheme().layout().width())
                 .map(reads::distance)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
@@ -325,7 +329,9 @@ public final class ExtentReader {
     }
 
     private static List<ReadOrder.Copy> without(List<Integer> members, List<ReadOrder.Copy> order) {
-        return members.isEmpty() ? order : order.stream().filter(copy -> !members.contains(copy.index())).toList();
+        return members.isEmpty()
+                ? order
+                : order.stream().filter(copy -> !members.contains(copy.index())).toList();
     }
 
     /** Shows all bytes of an extent as they are stored, piece by piece. */

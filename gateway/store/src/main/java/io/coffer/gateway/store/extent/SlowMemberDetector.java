@@ -31,7 +31,7 @@ final class SlowMemberDetector {
         waitedNanos[index] += nanos;
         allNanos += nanos;
         return waitedNanos[index] > allowedNanos(index)
- && waitedNanos[index] > TimeUnit.SECONDS.toNanos(awaitedBytes[index]) / FAIR_BYTES_PER_SECOND;
+                && waitedNanos[index] > TimeUnit.SECONDS.toNanos(awaitedBytes[index]) / FAIR_BYTES_PER_SECOND;
     }
 
     /** The wait for a member beyond which it is a laggard. */

@@ -200,7 +200,8 @@ public final class ObjectService {
     public boolean isElsewhere(ObjectReply found) {
         return found.version().provenance().absent()
                 || found.runs().stream()
-                        .anyMatch(run -> run instanceof DataRun.ExtentRun(ExtentSlice slice) && slice.volume().isTier());
+                        .anyMatch(run -> run instanceof DataRun.ExtentRun(ExtentSlice slice)
+                                && slice.volume().isTier());
     }
 
     /** Opens a range of a version that was found earlier. */

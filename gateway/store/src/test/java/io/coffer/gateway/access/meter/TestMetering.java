@@ -28,7 +28,8 @@ public final class TestMetering implements Throttle.Source, Meter.Source {
     }
 
     public Metering build(Duration patience) {
-        return new Metering(this, this, new Overload(1, () -> 0, nanos::get), transfers, owner -> "of-" + owner, patience);
+        return new Metering(
+                this, this, new Overload(1, () -> 0, nanos::get), transfers, owner -> "of-" + owner, patience);
     }
 
     public Throttle limit(String holder, Rate rate, double perSecond) {

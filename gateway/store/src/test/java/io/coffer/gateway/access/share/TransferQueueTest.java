@@ -136,7 +136,8 @@ class TransferQueueTest {
         begun.resume();
 
         assertThatThrownBy(() -> impatient.enter(ONE, LENGTH))
-                .isInstanceOfSatisfying(RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
+                .isInstanceOfSatisfying(
+                        RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
         running.pause();
         begun.pause();
     }
@@ -161,7 +162,8 @@ class TransferQueueTest {
                     });
                 }
                 for (int i = 0; i < 10; i++) {
-                    assertThat(threads.submit(() -> true).get(30, TimeUnit.SECONDS)).isTrue();
+                    assertThat(threads.submit(() -> true).get(30, TimeUnit.SECONDS))
+                            .isTrue();
                 }
             } finally {
                 over.set(true);

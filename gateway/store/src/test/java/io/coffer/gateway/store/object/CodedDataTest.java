@@ -385,7 +385,8 @@ class CodedDataTest extends ObjectDataFixture {
         time.advance(Duration.ofSeconds(10));
         writeAtOnce(8, bytes, () -> fail(Fault.COMMIT_HANGS, 5));
 
-        assertThat(maps.refresh().volumes().get(CODED_VOLUME).members().get(5).isCurrent()).isFalse();
+        assertThat(maps.refresh().volumes().get(CODED_VOLUME).members().get(5).isCurrent())
+                .isFalse();
     }
 
     /** Each write begins in the middle of the one before, and the event happens in the middle of the last. */
@@ -393,7 +394,8 @@ class CodedDataTest extends ObjectDataFixture {
         Runnable inner = writes == 1 ? event : () -> writeAtOnce(writes - 1, bytes, event);
         try {
             write(disturbed(bytes, ROW + CELL, inner), null);
-            store.faults.replaceAll((_, faults) -> faults.contains(Fault.COMMIT_HANGS) ? Set.of(Fault.COMMIT) : Set.of());
+            store.faults.replaceAll(
+                    (_, faults) -> faults.contains(Fault.COMMIT_HANGS) ? Set.of(Fault.COMMIT) : Set.of());
         } catch (Exception e) {
             throw new AssertionError(e);
         }

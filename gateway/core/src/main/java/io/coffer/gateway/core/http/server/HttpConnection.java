@@ -231,7 +231,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
 
     private int allowance() {
         CurrentExchange open = current;
-        return open == null ? context.budget().starting.allowance() : open.body().allowance();
+        return open == null
+                ? context.budget().starting.allowance()
+                : open.body().allowance();
     }
 
     @Override

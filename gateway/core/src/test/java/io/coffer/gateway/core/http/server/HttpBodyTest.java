@@ -390,8 +390,8 @@ class HttpBodyTest {
             }
             Handlers.respond(exchange, 200, Integer.toString(Handlers.readAll(exchange.body()).length));
         });
-        HttpLimits limits = TestLimits.withBody(
-                new HttpLimits.Body(256 * 1024, 256 * 1024, Duration.ofSeconds(10), 0, Duration.ofSeconds(10), LEFTOVER));
+        HttpLimits limits = TestLimits.withBody(new HttpLimits.Body(
+                256 * 1024, 256 * 1024, Duration.ofSeconds(10), 0, Duration.ofSeconds(10), LEFTOVER));
         int total = 64 << 10;
         List<RawClient> clients = new ArrayList<>();
         try (RunningServer server = RunningServer.of(limits, handler)) {

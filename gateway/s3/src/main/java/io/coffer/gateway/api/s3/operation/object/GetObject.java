@@ -44,8 +44,8 @@ public final class GetObject implements Operation {
             return S3Response.empty(found.status(), found.headers());
         }
         if (!objects.isElsewhere(found.reply())) {
- request.notes().awaitTransfer(found.length());
-}
+            request.notes().awaitTransfer(found.length());
+        }
         S3Response.Body body = objects.open(found.bucket(), request.key(), found.reply(), found.keys());
         return new S3Response(found.status(), found.headers(), new S3Response.Content.Stream(found.length(), body));
     }
