@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -152,7 +153,7 @@ public final class ListeningPorts {
     }
 
     private void closeInherited(String name) {
-        Socket socket = new Socket(inherited.remove(name));
+        Socket socket = new Socket(Objects.requireNonNull(inherited.remove(name)));
         try {
             // Unlike closing, this frees the port even if the service manager still has its copy.
             socket.shutdown();
