@@ -31,7 +31,11 @@ public final class Heartbeats {
     private static final int NODES_PER_HEARTBEAT = 32;
 
     private static final long JITTER_MILLIS = 500;
-    private static final Duration LONGEST_DELAY = Duration.ofSeconds(3);
+
+    /** No heartbeat is on its way for longer. A greater drop is a step of a clock, perhaps of this host's. */
+    private static final long MAX_DELAY_MILLIS = 10_000;
+
+    private static final Duration DOUBT = Duration.ofSeconds(3);
 
     private final Ticker ticker;
     private final ClusterClock clock;
@@ -58,7 +62,8 @@ public final class Heartbeats {
         /** A delayed heartbeat looks like a clock that is behind, so a lower offset counts only when it lasts. */
         Heard after(Heard last) {
             long since = last.behindSinceNanos == null ? atNanos : last.behindSinceNanos;
-            return offsetMillis < last.offsetMillis - JITTER_MILLIS && atNanos - since < LONGEST_DELAY.toNanos()
+            long drop = last.offsetMillis - offsetMillis;
+            return drop > JITTER_MILLIS && drop <= MAX_DELAY_MILLIS && atNanos - since < DOUBT.toNanos()
                     ? new Heard(atNanos, disks, last.offsetMillis, since)
                     : this;
         }

@@ -89,6 +89,15 @@ final class HeartbeatsTest {
         assertThat(told(1, -6000)).isEqualTo(-6000);
     }
 
+    @Test
+    void aStepOfTheLeadersClockIsCorrectedByTheNextHeartbeats() {
+        lead(3);
+        clock.learn(time.millis());
+        IntStream.range(0, 3).forEach(node -> told(node, 0));
+        told(1, -HOUR);
+        assertThat(told(2, -HOUR)).isEqualTo(-HOUR);
+    }
+
     /** Not with each heartbeat, as that would take the square of the nodes. */
     @Test
     void aLargeClusterFollowsItsClocksSoon() {
