@@ -149,6 +149,12 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         if (tryWriteAtOnce(piece)) {
             return;
         }
+        if (memory.isAwaited()) {
+            // A caller of the previous release does not wait for its window. Its pieces would hold the memory that it
+            // waits for.
+            memory.giveBack();
+            queue.memoryFreed();
+        }
         if (!memory.tryTakePiece(piece.readableBytes())) {
             enqueue(new Step.Overloaded());
             return;

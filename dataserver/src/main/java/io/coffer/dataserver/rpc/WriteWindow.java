@@ -71,7 +71,7 @@ final class WriteWindow {
 
     /** Counts a piece that arrives without a window: a slow write's, or one that a caller of the previous release has sent early. */
     synchronized boolean tryTakePiece(int length) {
-        if (state == State.AWAITED || state == State.GIVEN_BACK) {
+        if (state == State.GIVEN_BACK) {
             if (!service.writing().tryTake(disk, length)) {
                 return false;
             }
@@ -87,7 +87,7 @@ final class WriteWindow {
         }
     }
 
-    /** Gives the window back while the write holds no piece. */
+    /** Gives the window back, or stops waiting for it, while the write holds no piece. */
     void giveBack() {
         release(State.GIVEN_BACK);
     }
