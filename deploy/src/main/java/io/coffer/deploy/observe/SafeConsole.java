@@ -62,12 +62,17 @@ public final class SafeConsole extends ConsoleAppender<ILoggingEvent> {
 
     @Override
     protected void append(ILoggingEvent event) {
-        // An audit record is safe already, and must stay whole.
-        ILoggingEvent written = Destination.UNDELIVERED.equals(event.getMessage()) ? event : safe(event);
-        if (SharedThreads.isCurrent()) {
-            handOver(written);
+        if (Destination.UNDELIVERED.equals(event.getMessage())) {
+            // An audit record is safe already. It must stay whole, and is never dropped.
+            event.prepareForDeferredProcessing();
+            SharedThreads.avoid(() -> {
+                write(event);
+                return event;
+            });
+        } else if (SharedThreads.isCurrent()) {
+            handOver(safe(event));
         } else {
-            write(written);
+            write(safe(event));
         }
     }
 
