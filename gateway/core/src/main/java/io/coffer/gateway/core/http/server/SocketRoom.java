@@ -1,6 +1,7 @@
 package io.coffer.gateway.core.http.server;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class SocketRoom {
         ByteBuffer memory = ByteBuffer.allocate(QUEUED + Integer.BYTES).order(ByteOrder.nativeOrder());
         try {
             new Socket(epoll.fd().intValue()).getRawOpt(SOL_SOCKET, SO_MEMINFO, memory);
-        } catch (IOException e) {
+        } catch (IOException | ChannelException e) {
             return 0;
         }
         // The kernel's own records and those of TLS take a part.
