@@ -9,11 +9,9 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.SiteOutage;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
-import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.unit.MemoryBudget;
@@ -21,6 +19,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.placement.Overflow;
 import io.coffer.gateway.store.placement.VolumePlacement;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -48,10 +47,11 @@ public final class ExtentPlacer {
     /** Encryption lengthens an extent by less than its length divided by this number. */
     private static final int SEALING_FRACTION = 64;
 
-    /** Cells of parity that is being computed. Slow uploads may hold them all; further extents are kept as copies meanwhile. */
     private static final int PARITY_CELLS = (int) MemoryBudget.PROCESS.buffers(256);
 
-    private final BufferPool parityCells = BufferPool.ofCount(Striping.CELL_BYTES, PARITY_CELLS);
+    private static final Duration PARITY_PATIENCE = Duration.ofSeconds(3);
+
+    private final ParityCells parityCells;
     private final ChunkPlaces places;
     private final DegradedWrites degraded;
     private final InstantSource clock;
@@ -68,6 +68,8 @@ public final class ExtentPlacer {
     public ExtentPlacer(
             ChunkPlaces places, DegradedWrites degraded, InstantSource clock, Supplier<RandomGenerator> random) {
         this.places = places;
+        this.parityCells =
+                new ParityCells(PARITY_CELLS, PARITY_PATIENCE, places.health().ticker());
         this.crowding = new Crowding(clock);
         this.degraded = degraded;
         this.clock = clock;
@@ -293,19 +295,22 @@ public final class ExtentPlacer {
         return open(volume, extent, length, false);
     }
 
-    private Optional<ExtentWriter> open(Volume volume, ExtentId extent, long length, boolean defers)
+    /** @param isUpload whether it leaves out asynchronous sites, and waits for the memory for its parity */
+    private Optional<ExtentWriter> open(Volume volume, ExtentId extent, long length, boolean isUpload)
             throws ChunkException, RequestException {
         ClusterMap map = places.maps().get();
         StripeEncoder encoder = null;
         if (volume.scheme().layout() instanceof ProtectionScheme.ErasureCoded coded) {
-            encoder = StripeEncoder.tryOpen(coded, length, parityCells).orElse(null);
+            encoder = (isUpload ? parityCells.take(coded.parity()) : parityCells.tryTake(coded.parity()))
+                    .map(cells -> new StripeEncoder(coded, length, parityCells, cells))
+                    .orElse(null);
             if (encoder == null) {
                 return Optional.empty();
             }
         }
         Patience patience = patienceByKind.computeIfAbsent(
                 volume.policy(), _ -> new Patience(places.health().ticker()));
-        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map, patience, defers));
+        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map, patience, isUpload));
     }
 
     /**

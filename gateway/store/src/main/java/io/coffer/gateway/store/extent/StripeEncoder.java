@@ -3,11 +3,9 @@ package io.coffer.gateway.store.extent;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
-import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Splits the bytes of one extent into erasure-coded chunks as they arrive. Data go to their chunk at once and are added to the
@@ -17,7 +15,7 @@ import java.util.Optional;
 final class StripeEncoder implements AutoCloseable {
     private final ErasureCode code;
     private final Striping striping;
-    private final BufferPool pool;
+    private final ParityCells pool;
     private final List<PooledBuffer> cells;
     private final ByteBuffer[] parity;
     private long position;
@@ -29,13 +27,8 @@ final class StripeEncoder implements AutoCloseable {
         void append(int index, ByteBuffer bytes);
     }
 
-    /** An encoder with cells from the pool, which it gives back when it is closed; empty if too few are free. */
-    static Optional<StripeEncoder> tryOpen(ProtectionScheme.ErasureCoded scheme, long extentLength, BufferPool pool) {
-        return pool.tryAcquire(scheme.parity()).map(cells -> new StripeEncoder(scheme, extentLength, pool, cells));
-    }
-
-    private StripeEncoder(
-            ProtectionScheme.ErasureCoded scheme, long extentLength, BufferPool pool, List<PooledBuffer> cells) {
+    /** @param cells one from the pool for each parity chunk; they are given back when it is closed */
+    StripeEncoder(ProtectionScheme.ErasureCoded scheme, long extentLength, ParityCells pool, List<PooledBuffer> cells) {
         this.pool = pool;
         this.code = ErasureCode.of(scheme);
         this.striping = new Striping(extentLength, scheme.data());
@@ -80,7 +73,8 @@ final class StripeEncoder implements AutoCloseable {
 
     /** Encrypted bytes come on the heap, where coding is several times slower than copying them out first. */
     private void addToParity(int index, ByteBuffer piece) {
-        try (PooledBuffer copy = piece.isDirect() ? null : pool.tryAcquire().orElse(null)) {
+        try (PooledBuffer copy =
+                piece.isDirect() ? null : pool.tryTake(1).map(List::getFirst).orElse(null)) {
             code.addToParity(
                     index,
                     copy == null ? piece : copy.buffer().put(piece.duplicate()).flip(),
