@@ -20,11 +20,13 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.BodyTransfer;
 import io.coffer.gateway.core.http.Exchange;
+import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,9 @@ final class Admission implements Measured {
      * request's document.
      */
     private static final int DELETIONS_BYTES = 192 << 10;
+
+    /** The AWS SDKs count their attempts in a header, as in {@code attempt=2; max=3}. */
+    private static final Pattern LATER_ATTEMPT = Pattern.compile("attempt=([2-9]|[1-9][0-9])");
 
     private final Semaphore work;
 
@@ -115,6 +120,7 @@ final class Admission implements Measured {
     /** The slots and memory that one request holds. Used by its thread. */
     final class Place implements AutoCloseable, Charge.Slot {
         private final BodyTransfer body;
+        private final Headers headers;
         private final Charge charge;
 
         private boolean working;
@@ -135,6 +141,7 @@ final class Admission implements Measured {
 
         private Place(MeteredExchange exchange) {
             this.body = exchange.transfer();
+            this.headers = exchange.head().headers();
             this.charge = exchange.charge();
         }
 
@@ -210,7 +217,9 @@ final class Admission implements Measured {
 
         /** Waits until the store has room for a transfer of so many bytes. */
         void awaitTransfer(long bytes) throws RequestException {
-            charge.admitTransfer(bytes, this);
+            String attempt = headers.first("amz-sdk-request");
+            charge.admitTransfer(
+                    bytes, attempt != null && LATER_ATTEMPT.matcher(attempt).find(), this);
         }
 
         @Override

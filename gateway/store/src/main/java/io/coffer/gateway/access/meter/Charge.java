@@ -103,13 +103,15 @@ public final class Charge {
      *
      * @param bytes negative if unknown
      */
-    public void admitTransfer(long bytes, Slot slot) throws RequestException {
+    public void admitTransfer(long bytes, boolean isRepeated, Slot slot) throws RequestException {
         if (transfer != null || payer == null || bytes >= 0 && bytes <= TransferQueue.MAX_SHORT_BYTES) {
             return;
         }
         endTurn();
         slot.release();
-        transfer = metering.transfers().enter(Party.of(payer.account(), payer.tenant()), bytes);
+        transfer = metering.transfers()
+                .enter(new TransferQueue.Arrival(
+                        Party.of(payer.account(), payer.tenant()), bytes, kind == RequestClass.READ, isRepeated));
         slot.reclaim();
     }
 

@@ -39,15 +39,25 @@ public final class TransferQueue implements Measured {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
+    // The ranks among the transfers of one customer. A client that repeats its request has waited already, and has few
+    // attempts left.
+    private static final int UNDER_WAY = 0;
+    private static final int REPEATED = 1;
+    private static final int NEW = 2;
+
     private final Turns turns;
     private final Duration patience;
     private final Ticker ticker;
     private final Set<Transfer> working = ConcurrentHashMap.newKeySet();
     private final Reminder reminder = new Reminder(this::endOverdueTurns);
 
-    /** The connections bound the length of the queue. */
+    /**
+     * The connections bound the length of the queue.
+     *
+     * @param turns the most that one customer gets. A third as many remain for the others, because a copy keeps its turn for seconds
+     */
     public TransferQueue(int turns, Duration patience, Ticker ticker) {
-        this.turns = new Turns("transfers", new Turns.Limits(turns, turns, Integer.MAX_VALUE, patience));
+        this.turns = new Turns("transfers", new Turns.Limits(turns + turns / 3, turns, Integer.MAX_VALUE, patience));
         this.patience = patience;
         this.ticker = ticker;
     }
@@ -63,13 +73,16 @@ public final class TransferQueue implements Measured {
     }
 
     /**
-     * Waits for the first turn of a transfer. SlowDown if it does not come in time.
+     * A transfer that is about to begin.
      *
      * @param bytes negative if unknown
+     * @param isRepeated whether the client says that an earlier attempt has failed
      */
-    public Transfer enter(Party party, long bytes) throws RequestException {
-        boolean isLong = bytes < 0 || bytes > ChunkDescriptor.MAX_WRITTEN_LENGTH;
-        return new Transfer(turns.enter(party), isLong ? QUEUED_TIME_IF_LONG : QUEUED_TIME);
+    public record Arrival(Party party, long bytes, boolean isDownload, boolean isRepeated) {}
+
+    /** Waits for the first turn of a transfer. SlowDown if it does not come in time. */
+    public Transfer enter(Arrival arrival) throws RequestException {
+        return new Transfer(arrival);
     }
 
     void endOverdueTurns() {
@@ -91,16 +104,21 @@ public final class TransferQueue implements Measured {
     /** One admitted transfer. Used by its thread, which pauses it at the end. */
     public final class Transfer {
         private final Duration queuedTime;
+        private final int firstRank;
         private volatile Turns.Turn turn;
-        private volatile long sinceNanos = ticker.nanos();
+        private volatile long sinceNanos;
         private boolean paused;
 
-        /** Whether it has had a second turn. An upload uses its first only to ask for the body, so its time counts from the second. */
+        /** Whether it has moved bytes. An upload uses its first turn only to ask for the body, so its time counts from the second. */
         private boolean underWay;
 
-        private Transfer(Turns.Turn first, Duration queuedTime) {
-            this.queuedTime = queuedTime;
-            this.turn = first;
+        private Transfer(Arrival arrival) throws RequestException {
+            boolean isLong = arrival.bytes() < 0 || arrival.bytes() > ChunkDescriptor.MAX_WRITTEN_LENGTH;
+            this.queuedTime = isLong ? QUEUED_TIME_IF_LONG : QUEUED_TIME;
+            this.firstRank = arrival.isRepeated() ? REPEATED : NEW;
+            this.turn = turns.join(arrival.party(), firstRank).await();
+            this.sinceNanos = ticker.nanos();
+            this.underWay = arrival.isDownload();
             work();
         }
 
@@ -137,7 +155,7 @@ public final class TransferQueue implements Measured {
 
         private void awaitTurn() {
             try {
-                Turns.Turn next = turn.again();
+                Turns.Turn next = turn.again(underWay ? UNDER_WAY : firstRank);
                 if (!underWay) {
                     sinceNanos = ticker.nanos();
                 }

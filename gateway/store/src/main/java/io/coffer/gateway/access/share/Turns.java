@@ -27,7 +27,8 @@ public final class Turns implements Measured {
     private static final Comparator<Line> NEXT =
             Comparator.<Line>comparingInt(line -> line.running).thenComparingLong(line -> line.served);
     private static final Comparator<Line> LENGTH = Comparator.comparingInt(line -> line.waiting);
-    private static final Comparator<Turn> OLDEST = Comparator.comparingLong(turn -> turn.arrival);
+    private static final Comparator<Turn> ORDER =
+            Comparator.<Turn>comparingInt(turn -> turn.rank).thenComparingLong(turn -> turn.arrival);
 
     private final MetricSet metrics = new MetricSet();
     private final String work;
@@ -53,7 +54,7 @@ public final class Turns implements Measured {
         final @Nullable Line above;
         final String name;
         final Map<String, Line> below = new HashMap<>();
-        final TreeSet<Turn> queue = new TreeSet<>(OLDEST);
+        final TreeSet<Turn> queue = new TreeSet<>(ORDER);
         long served = ticks++;
         int running;
         int waiting;
@@ -95,19 +96,21 @@ public final class Turns implements Measured {
     public final class Turn implements AutoCloseable {
         private final Party party;
         private final Line line;
+        private final int rank;
         private final long arrival;
         private final CountDownLatch decided = new CountDownLatch(1);
         private State state = State.WAITING;
 
-        private Turn(Party party, long arrival) {
+        private Turn(Party party, int rank, long arrival) {
+            this.rank = rank;
             this.party = party;
             this.line = all.below(party.group()).below(party.member());
             this.arrival = arrival;
         }
 
-        /** Waits for a further turn after this one was closed, ahead of the party's calls that came later. SlowDown if the call is refused. */
-        Turn again() throws RequestException {
-            return join(party, arrival).await();
+        /** Waits for a further turn after this one was closed, ahead of the party's calls of the same rank that came later. SlowDown if the call is refused. */
+        Turn again(int newRank) throws RequestException {
+            return join(party, newRank, arrival).await();
         }
 
         /** Waits for the place. SlowDown if the call is refused. */
@@ -187,11 +190,16 @@ public final class Turns implements Measured {
     }
 
     synchronized Turn join(Party party) {
-        return join(party, ticks++);
+        return join(party, 0);
     }
 
-    private synchronized Turn join(Party party, long arrival) {
-        Turn turn = new Turn(party, arrival);
+    /** Among the calls of one party, those of a lower rank go first. */
+    synchronized Turn join(Party party, int rank) {
+        return join(party, rank, ticks++);
+    }
+
+    private synchronized Turn join(Party party, int rank, long arrival) {
+        Turn turn = new Turn(party, rank, arrival);
         turn.line.queue.add(turn);
         turn.line.count(0, 1);
         serveNext();

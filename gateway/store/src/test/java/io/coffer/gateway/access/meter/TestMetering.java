@@ -19,7 +19,7 @@ public final class TestMetering implements Throttle.Source, Meter.Source {
     public final AtomicLong nanos = new AtomicLong();
 
     /** By default, a request that finds no slot is refused at once. */
-    public TransferQueue transfers = new TransferQueue(Integer.MAX_VALUE, Duration.ZERO, nanos::get);
+    public TransferQueue transfers = new TransferQueue(10_000, Duration.ZERO, nanos::get);
 
     private final Map<String, Throttle> throttles = new ConcurrentHashMap<>();
 

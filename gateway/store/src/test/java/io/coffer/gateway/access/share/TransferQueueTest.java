@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.gateway.access.share.TransferQueue.Arrival;
 import io.coffer.gateway.access.share.TransferQueue.Transfer;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,9 +21,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class TransferQueueTest {
-    private static final Party ONE = new Party("one", "");
-    private static final Party OTHER = new Party("other", "");
-    private static final long LENGTH = 8 << 20;
+    private static final Arrival ONE = new Arrival(new Party("one", ""), 8 << 20, false, false);
+    private static final Arrival OTHER = new Arrival(new Party("other", ""), 8 << 20, false, false);
 
     private final AtomicLong nanos = new AtomicLong();
     private final TransferQueue queue = new TransferQueue(1, Duration.ofMinutes(1), nanos::get);
@@ -51,9 +52,9 @@ class TransferQueueTest {
 
     @Test
     void aTransferThatWaitsForItsClientLetsAnotherBeginAndThenGoesAheadOfLaterOnes() throws Exception {
-        Transfer first = queue.enter(ONE, LENGTH);
-        Future<Transfer> second = queued(() -> queue.enter(ONE, LENGTH));
-        Future<Transfer> third = queued(() -> queue.enter(ONE, LENGTH));
+        Transfer first = queue.enter(ONE);
+        Future<Transfer> second = queued(() -> queue.enter(ONE));
+        Future<Transfer> third = queued(() -> queue.enter(ONE));
 
         first.pause();
         Transfer running = second.get();
@@ -68,10 +69,10 @@ class TransferQueueTest {
 
     @Test
     void anotherCustomerDoesNotWaitBehindABurst() throws Exception {
-        Transfer first = queue.enter(ONE, LENGTH);
-        Future<Transfer> second = queued(() -> queue.enter(ONE, LENGTH));
-        Future<Transfer> third = queued(() -> queue.enter(ONE, LENGTH));
-        Future<Transfer> other = queued(() -> queue.enter(OTHER, LENGTH));
+        Transfer first = queue.enter(ONE);
+        Future<Transfer> second = queued(() -> queue.enter(ONE));
+        Future<Transfer> third = queued(() -> queue.enter(ONE));
+        Future<Transfer> other = queued(() -> queue.enter(OTHER));
 
         first.pause();
         second.get().pause();
@@ -81,13 +82,39 @@ class TransferQueueTest {
     }
 
     @Test
+    void aRepeatedRequestGoesAheadOfNewOnesButNotOfADownloadUnderWay() throws Exception {
+        Transfer download = queue.enter(new Arrival(ONE.party(), ONE.bytes(), true, false));
+        download.pause();
+        Transfer running = queue.enter(ONE);
+        Future<Transfer> fresh = queued(() -> queue.enter(ONE));
+        Future<Transfer> repeated = queued(() -> queue.enter(new Arrival(ONE.party(), ONE.bytes(), false, true)));
+        Future<Transfer> resumed = resuming(download);
+
+        running.pause();
+
+        for (Future<Transfer> next : List.of(resumed, repeated, fresh)) {
+            next.get(1, TimeUnit.MINUTES).pause();
+        }
+    }
+
+    @Test
+    void aCustomerWhoseCopiesKeepTheirTurnsLeavesSomeToOthers() throws Exception {
+        TransferQueue wide = new TransferQueue(3, Duration.ZERO, nanos::get);
+        List<Transfer> copies = List.of(wide.enter(ONE), wide.enter(ONE), wide.enter(ONE));
+
+        assertThatThrownBy(() -> wide.enter(ONE)).isInstanceOf(RequestException.class);
+        wide.enter(OTHER).pause();
+        copies.forEach(Transfer::pause);
+    }
+
+    @Test
     void aLongTransferGoesOnWithoutTurns() throws Exception {
-        Transfer old = queue.enter(ONE, 1 << 30);
+        Transfer old = queue.enter(new Arrival(ONE.party(), 1 << 30, false, false));
         old.pause();
         old.resume();
         old.pause();
         nanos.addAndGet(TransferQueue.QUEUED_TIME_IF_LONG.toNanos() + 1);
-        Transfer young = queue.enter(ONE, LENGTH);
+        Transfer young = queue.enter(ONE);
 
         old.resume();
 
@@ -99,10 +126,10 @@ class TransferQueueTest {
 
     @Test
     void anUploadThatWaitsForItsFirstPieceDoesNotGrowOld() throws Exception {
-        Transfer asking = queue.enter(ONE, LENGTH);
+        Transfer asking = queue.enter(ONE);
         asking.pause();
         letQueuedTimePass();
-        Transfer other = queue.enter(ONE, LENGTH);
+        Transfer other = queue.enter(ONE);
 
         Future<Transfer> resumed = resuming(asking);
         other.pause();
@@ -115,8 +142,8 @@ class TransferQueueTest {
 
     @Test
     void aStuckTransferLosesItsTurn() throws Exception {
-        Transfer stuck = queue.enter(ONE, LENGTH);
-        Future<Transfer> next = queued(() -> queue.enter(ONE, LENGTH));
+        Transfer stuck = queue.enter(ONE);
+        Future<Transfer> next = queued(() -> queue.enter(ONE));
 
         letQueuedTimePass();
 
@@ -129,13 +156,13 @@ class TransferQueueTest {
     @Test
     void onlyATransferThatHasNotBegunIsRefused() throws Exception {
         TransferQueue impatient = new TransferQueue(1, Duration.ZERO, nanos::get);
-        Transfer begun = impatient.enter(ONE, LENGTH);
+        Transfer begun = impatient.enter(ONE);
         begun.pause();
-        Transfer running = impatient.enter(ONE, LENGTH);
+        Transfer running = impatient.enter(ONE);
 
         begun.resume();
 
-        assertThatThrownBy(() -> impatient.enter(ONE, LENGTH))
+        assertThatThrownBy(() -> impatient.enter(ONE))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
         running.pause();
@@ -152,7 +179,7 @@ class TransferQueueTest {
             try {
                 for (int i = 0; i < 4 * turns; i++) {
                     var _ = threads.submit(() -> {
-                        Transfer transfer = wide.enter(ONE, LENGTH);
+                        Transfer transfer = wide.enter(ONE);
                         while (!over.get()) {
                             transfer.pause();
                             transfer.resume();
