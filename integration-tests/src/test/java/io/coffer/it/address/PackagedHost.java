@@ -59,6 +59,7 @@ final class PackagedHost implements AutoCloseable {
     private final Path log;
     private final Process root;
     private final List<Process> started = new CopyOnWriteArrayList<>();
+    private String javaOptions = CofferCommand.SHORT_LIVED;
     private @Nullable Process node;
 
     record Result(int exitCode, String output) {}
@@ -88,6 +89,12 @@ final class PackagedHost implements AutoCloseable {
                         .formatted(capabilities, PACKAGE.resolve("bin/coffer-address")));
     }
 
+    /** Lets later processes use the optimizing compiler, as installed ones do. Without it, encryption is many times slower. */
+    PackagedHost atFullSpeed() {
+        javaOptions = "";
+        return this;
+    }
+
     private ProcessBuilder shell(String script) {
         ProcessBuilder builder = CofferCommand.process(List.of(
                 "nsenter",
@@ -103,7 +110,7 @@ final class PackagedHost implements AutoCloseable {
                 .keySet()
                 .removeIf(variable -> variable.startsWith("COFFER_ROOT_")
                         || variable.toLowerCase(Locale.ROOT).endsWith("_proxy"));
-        builder.environment().put("COFFER_JAVA_OPTS", CofferCommand.SHORT_LIVED + " -Xmx512m");
+        builder.environment().put("COFFER_JAVA_OPTS", javaOptions + " -Xmx512m");
         return builder.redirectErrorStream(true);
     }
 

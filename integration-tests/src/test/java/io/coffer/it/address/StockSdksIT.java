@@ -78,7 +78,7 @@ class StockSdksIT {
     private void setUp(HostNetwork network, LoopFileSystem drive, Path temp) throws IOException {
         shared = network.address(100);
         for (int number = 1; number <= HOSTS; number++) {
-            hosts.add(new PackagedHost(network, number, temp));
+            hosts.add(new PackagedHost(network, number, temp).atFullSpeed());
         }
         hosts.getFirst().sh("mount --bind %s /run/disk".formatted(drive.root()));
         String join = hosts.getFirst()
