@@ -36,8 +36,8 @@ final class OperationNamesTest {
                 .allSatisfy(spec -> {
                     Route route = spec.route();
                     String known = KnownOperations.name(route.kind(), route.method(), route.subresources());
-                    // The listing of a configuration shares its subresource with the call that reads one.
-                    assertThat(spec.name().replaceAll("^List(Bucket.*Configuration)s$", "Get$1"))
+                    // A listing of configurations or annotations shares its subresource with the call that reads one.
+                    assertThat(spec.name().replaceAll("^List(Bucket.*Configuration|ObjectAnnotation)s$", "Get$1"))
                             .isEqualTo(known);
                 });
     }

@@ -93,7 +93,11 @@ public final class ListeningPorts {
             synchronized (ListeningPorts.this) {
                 served.remove(name);
                 if (keeping) {
-                    channel.config().setAutoRead(false);
+                    // From another thread this would take effect later, and the closing server would get a further
+                    // connection.
+                    channel.eventLoop()
+                            .submit(() -> channel.config().setAutoRead(false))
+                            .awaitUninterruptibly();
                     waiting.put(name, this);
                 } else {
                     close();
