@@ -198,6 +198,9 @@ class SharedAddressIT {
                 holders.addAll(holders(address));
             }
             assertThat(holders).containsAll(hosts());
+            // The addresses of the test network are not private, so each new one changes the root.
+            Files.write(client().file("/run/next.pem"), Files.readAllBytes(host(1).file("/etc/coffer/ca.pem")));
+            client().sh("mv /run/next.pem /run/ca.pem");
             assertThat(client().sh(signed("s3", addresses.getLast() + ":9000/photos/cat")))
                     .isEqualTo("purr");
         });
