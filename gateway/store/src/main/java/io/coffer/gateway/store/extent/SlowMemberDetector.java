@@ -11,7 +11,7 @@ final class SlowMemberDetector {
     /** A slow member takes this many times as long as all the others together. If all are slow, none is dropped. */
     private static final int FACTOR = 4;
 
-    /** A distant member takes bytes at this rate too. The first one to block bears the wait for all that are as far away. */
+    /** A distant member takes bytes at this rate too. The first one to block is charged the wait for all that are as far away. */
     private static final long FAIR_BYTES_PER_SECOND = 4 << 20;
 
     private final long[] waitedNanos;
