@@ -160,7 +160,8 @@ final class ClusterMember implements Closeable, Measured {
             throws IOException {
         ClusterMember member = new ClusterMember(parts);
         try {
-            member.open(parts, builder, more.apply(member.client), removed);
+            boolean isRestart = !founding && !parts.raft().groups().isEmpty();
+            member.open(parts, builder, more.apply(member.client), removed, isRestart);
             Thread registration =
                     Thread.ofVirtual().name("registration").start(() -> member.register(founding ? founded : null));
             member.opened.add(registration::interrupt);
@@ -171,10 +172,20 @@ final class ClusterMember implements Closeable, Measured {
         }
     }
 
-    private void open(Parts parts, ServerBuilder<?> builder, List<BindableService> more, Consumer<String> removed)
+    private void open(
+            Parts parts,
+            ServerBuilder<?> builder,
+            List<BindableService> more,
+            Consumer<String> removed,
+            boolean isRestart)
             throws IOException {
         Node self = config.self();
         Neighbours neighbours = new Neighbours(self.id(), parts.ticker());
+        if (isRestart) {
+            // A process that is still starting and compiling would lose a group again, and clients would wait for the
+            // elections.
+            neighbours.beginProbation();
+        }
         GroupHost here = new LocalGroupHost(
                 raft, parts.members(), parts.space(), new Peer(self.id(), self.peerAddress()), neighbours);
         List<BindableService> services = new ArrayList<>(more);
