@@ -17,6 +17,9 @@ public final class RatisLogFilter extends TurboFilter {
     private static final String RATIS = "org.apache.ratis.";
     private static final String LONG_SLEEP = "Unexpected long sleep";
 
+    /** Follows each failed call to a member, whose cause Ratis reports every few seconds anyway. */
+    private static final String RETRY = ": Follower failed (request=null";
+
     /** Ratis throws these failures to its caller as well, which reports them. */
     private static final List<String> FAILED_OPENING = List.of(": Failed to start", ": Failed groupAdd");
 
@@ -38,7 +41,9 @@ public final class RatisLogFilter extends TurboFilter {
             return FilterReply.NEUTRAL;
         }
         if (format != null
-                && (format.startsWith(LONG_SLEEP) || FAILED_OPENING.stream().anyMatch(format::contains))) {
+                && (format.startsWith(LONG_SLEEP)
+                        || format.contains(RETRY)
+                        || FAILED_OPENING.stream().anyMatch(format::contains))) {
             return FilterReply.DENY;
         }
         Object last = thrown != null || parameters == null || parameters.length == 0

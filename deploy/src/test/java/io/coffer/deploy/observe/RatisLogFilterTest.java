@@ -38,6 +38,20 @@ class RatisLogFilterTest {
     }
 
     @Test
+    void aMemberThatIsDownIsReportedWithoutEachRetry() {
+        Logger ratis = context.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender");
+        ratis.warn(
+                "{}: Follower failed (request=null, errorCount={}); keep nextIndex ({}) unchanged and retry.{}",
+                "member",
+                1,
+                2,
+                "");
+        ratis.warn("{}: Failed appendEntries: {}", "member", "UNAVAILABLE");
+
+        assertThat(log.list).extracting(ILoggingEvent::getMessage).containsExactly("{}: Failed appendEntries: {}");
+    }
+
+    @Test
     void anAnswerToACallerThatHasGoneIsNoWarning() {
         Logger grpc = context.getLogger("io.grpc.netty.NettyServerHandler");
 
