@@ -34,7 +34,9 @@ public final class ServerTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
-    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** It includes the time for which the handshake waits behind those of a burst. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(30);
 
     /** A client's first message has some two kilobytes. It is kept whole until the host name is found in it. */
     private static final int MAX_HELLO_BYTES = 32 * 1024;

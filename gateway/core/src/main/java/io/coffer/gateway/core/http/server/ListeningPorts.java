@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.unix.Socket;
@@ -33,6 +34,12 @@ public final class ListeningPorts {
 
     /** Linux's default limit, which holds a burst of connections. */
     private static final int BACKLOG = 4096;
+
+    /**
+     * For each round of the event loop, which is long while it serves many transfers. With Netty's 16, the last connections of a burst would wait for
+     * longer than the SDKs allow for a TLS handshake.
+     */
+    private static final int ACCEPTS_AT_ONCE = 256;
 
     private final EventLoops loops;
 
@@ -64,6 +71,9 @@ public final class ListeningPorts {
                     .group(loops.group())
                     .option(ChannelOption.SO_BACKLOG, BACKLOG)
                     .option(ChannelOption.SO_REUSEADDR, true)
+                    .option(
+                            ChannelOption.RECVBUF_ALLOCATOR,
+                            new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_AT_ONCE))
                     .childHandler(new ChannelInitializer<>() {
                         @Override
                         protected void initChannel(Channel accepted) {
