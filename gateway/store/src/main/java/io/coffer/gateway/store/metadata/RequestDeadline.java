@@ -21,6 +21,10 @@ public final class RequestDeadline {
         ScopedValue.where(CURRENT, new RequestDeadline()).run(request);
     }
 
+    static boolean isInRequest() {
+        return CURRENT.isBound();
+    }
+
     /** How long a call that begins now may take. Outside a request, that is always the deadline. */
     static Duration of(Duration deadline) {
         return CURRENT.isBound() && CURRENT.get().exhausted ? deadline.dividedBy(BRIEF_PART) : deadline;

@@ -38,6 +38,7 @@ final class RetriedCalls implements Measured {
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     private final MetricSet metrics = new MetricSet();
+    private final FullLeaders fullLeaders = new FullLeaders();
     private final MetadataClient client;
     private final Duration deadline;
     private final LongAdder repeats =
@@ -113,7 +114,7 @@ final class RetriedCalls implements Measured {
                 boolean catchingUp =
                         e.refusal() == Refusal.SPLITTING || e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
                 pause = e.refusal() == Refusal.SPLITTING ? SPLIT_PAUSE : pause;
-                boolean last = !catchingUp || left.minus(pause).isNegative();
+                boolean last = !catchingUp && !awaitsHandOver(group, e) || left.minus(pause).isNegative();
                 // Callers undo their work after a refusal, so none is reported if an attempt may have been committed.
                 // A deposed leader may refuse, for its version, a command that its successor has committed.
                 if (last && (catchingUp || inDoubt && e.refusal().leavesEarlierAttemptsInDoubt())) {
@@ -153,6 +154,14 @@ final class RetriedCalls implements Measured {
                 pause = LONGEST_PAUSE;
             }
         }
+    }
+
+    /** Background work repeats its commands by itself. */
+    private boolean awaitsHandOver(GroupId group, RefusedException e) {
+        return e.refusal() == Refusal.NO_SPACE
+                && RequestDeadline.isInRequest()
+                && !client.isSingleNode()
+                && fullLeaders.mayHandOver(group, System.nanoTime());
     }
 
     private static <R> R await(CompletableFuture<R> future, Duration left)

@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -142,6 +143,28 @@ class MetadataServiceTest {
         assertThat(fullDisk()).isEqualTo(RequestError.SLOW_DOWN);
         client.setOfOneProcess(true);
         assertThat(fullDisk()).isEqualTo(RequestError.INSUFFICIENT_STORAGE);
+    }
+
+    @Test
+    void aRequestWaitsWhileALeaderWithAFullDiskHandsItsGroupOver() {
+        client.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE)).times(1));
+
+        RequestDeadline.during(() -> assertThatCode(() -> service.submit(new ClusterCommand.DeleteToken("k"))).doesNotThrowAnyException());
+
+        assertThat(requests()).hasSize(2).containsOnly(requests().getFirst());
+    }
+
+    @Test
+    void aGroupThatStaysFullIsNotWaitedForUntilItHasHadRoom() {
+        FullLeaders leaders = new FullLeaders();
+        long second = Duration.ofSeconds(1).toNanos();
+
+        assertThat(leaders.mayHandOver(GroupId.SYSTEM, 0)).isTrue();
+        assertThat(leaders.mayHandOver(GroupId.SYSTEM, 3 * second)).isTrue();
+        assertThat(leaders.mayHandOver(GroupId.SYSTEM, 5 * second)).isFalse();
+        assertThat(leaders.mayHandOver(new GroupId(1), 5 * second)).isTrue();
+        assertThat(leaders.mayHandOver(GroupId.SYSTEM, 64 * second)).isFalse();
+        assertThat(leaders.mayHandOver(GroupId.SYSTEM, 125 * second)).isTrue();
     }
 
     private RequestError fullDisk() {
