@@ -11,7 +11,6 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.gateway.store.placement.VolumePlacement;
 import java.nio.ByteBuffer;
@@ -48,20 +47,8 @@ final class ExtentWriter implements AutoCloseable {
     /** How long a discard waits for commits under way: many times what one takes. */
     private static final Duration DISCARD_WAIT = Duration.ofSeconds(2);
 
-    /** The longest an fsync may take before the write counts as failed. */
-    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
-
-    /** How much longer than enough of the others one member may take: a slow disk is waited for, a node that hangs isn't. */
-    private static final Duration GRACE = Duration.ofSeconds(2);
-
-    /** A code has so many members that one of them is often slow, so it waits less long for the last one than copies do. */
-    private static final Duration CODED_GRACE = Duration.ofMillis(500);
-
     /** How long the members get to say whether they take a chunk, before the extent can no longer go elsewhere. */
     private static final Duration OPENING_WAIT = Duration.ofMillis(500);
-
-    /** A write that takes so long has waited for its member. */
-    private static final Duration BLOCKED = Duration.ofMillis(5);
 
     private final Volume volume;
     private final ExtentId extent;
@@ -74,9 +61,7 @@ final class ExtentWriter implements AutoCloseable {
     /** By piece for a code; one for all copies. */
     private final List<BlockChecksums> checksums;
 
-    private final SlowMemberDetector laggards;
-    private final Patience patience;
-    private final AtomicInteger durableCommits = new AtomicInteger();
+    private final MemberWaits waits;
 
     /** The slots of asynchronous sites that were left out on purpose. */
     private final BitSet deferred = new BitSet();
@@ -94,11 +79,7 @@ final class ExtentWriter implements AutoCloseable {
     /** The commits that succeeded within their lease. */
     private final AtomicInteger promptCommits = new AtomicInteger();
 
-    private long appendNanos;
     private long commitNanos;
-
-    /** Whether it counts among the extents that are being written. */
-    private boolean underWay = true;
 
     private @Nullable CommitTally tally;
     private @Nullable ChunkException firstFailure;
@@ -115,13 +96,12 @@ final class ExtentWriter implements AutoCloseable {
             @Nullable StripeEncoder encoder,
             ClusterMap map,
             Patience patience) {
-        this.patience = patience;
         this.map = map;
         this.encoder = encoder;
         this.checksums = Stream.generate(BlockChecksums::new)
                 .limit(encoder == null ? 1 : volume.scheme().layout().width())
                 .toList();
-        this.laggards = new SlowMemberDetector(volume.members().size(), patience);
+        this.waits = new MemberWaits(volume, map, patience);
         this.volume = volume;
         this.extent = extent;
         this.places = places;
@@ -130,7 +110,6 @@ final class ExtentWriter implements AutoCloseable {
             commits.add(null);
             openings.add(null);
         }
-        patience.extentBegins();
     }
 
     /**
@@ -255,7 +234,7 @@ final class ExtentWriter implements AutoCloseable {
     }
 
     private void appendCell(int index, ByteBuffer bytes) {
-        if (append(index, bytes) && writers.get(index) != null && isDispensable(index) && busyNanos(index) == 0) {
+        if (append(index, bytes) && writers.get(index) != null && isDispensable(index) && !waits.isBusy(index)) {
             fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
         }
     }
@@ -265,20 +244,12 @@ final class ExtentWriter implements AutoCloseable {
                 && canCatchUp(volume.members().get(index).location());
     }
 
-    /** A disk that the cluster has found slow makes progress too, but would set the pace of all writes. */
-    private long busyNanos(int index) {
-        DiskId disk = volume.members().get(index).disk();
-        return map.isSlow(disk) ? 0 : patience.busyNanos(disk);
-    }
-
     /** The time for which a member may take no bytes. It is short only while the extent would count without the member. */
     private Duration stallLimit(int index) {
         if (!isDispensable(index) || !volume.scheme().isWriteQuorum(slot -> slot != index && isAlive(slot))) {
-            return COMMIT_TIMEOUT;
+            return MemberWaits.COMMIT_TIMEOUT;
         }
-        long busy = busyNanos(index);
-        long least = Math.max(GRACE.toNanos(), laggards.allowedNanos(index));
-        return Duration.ofNanos(busy == 0 ? least : Math.max(least, System.nanoTime() - appendNanos + busy));
+        return waits.stallLimit(index);
     }
 
     /** Returns whether the member has become a laggard. */
@@ -288,17 +259,13 @@ final class ExtentWriter implements AutoCloseable {
             return false;
         }
         int length = bytes.remaining();
-        appendNanos = System.nanoTime();
+        waits.appendBegins();
         try {
             writer.write(bytes);
         } catch (ChunkException e) {
             fail(index, e);
         }
-        long waited = System.nanoTime() - appendNanos;
-        if (waited > BLOCKED.toNanos() && isAlive(index)) {
-            patience.progressed(volume.members().get(index).disk());
-        }
-        return laggards.waited(index, waited, length);
+        return waits.appendEnds(index, length, isAlive(index));
     }
 
     /** Asks every member to make its chunk durable; {@link #await} waits for it. */
@@ -320,13 +287,10 @@ final class ExtentWriter implements AutoCloseable {
                 commits.set(index, commit);
                 commit.whenComplete((done, failure) -> {
                     if (failure == null) {
-                        patience.progressed(volume.members().get(slot).disk());
-                    }
-                    if (failure == null && isWithinLease()) {
-                        promptCommits.incrementAndGet();
-                    }
-                    if (failure == null && durableCommits.incrementAndGet() == Math.ceilDiv(writers.size(), 2)) {
-                        patience.committed(System.nanoTime() - commitNanos);
+                        waits.committed(slot, System.nanoTime() - commitNanos);
+                        if (isWithinLease()) {
+                            promptCommits.incrementAndGet();
+                        }
                     }
                     counting.settled(slot, failure == null);
                 });
@@ -351,17 +315,16 @@ final class ExtentWriter implements AutoCloseable {
         }
         try {
             if (encoder == null) {
-                counting.await(toGoOn(), COMMIT_TIMEOUT);
-                counting.awaitRest(toGoOn(), patience.forCommit(GRACE.toNanos()));
+                waits.awaitCopies(counting, toGoOn());
             } else {
-                awaitCode(counting);
+                waits.awaitCode(counting);
             }
-            awaitBusy(counting);
+            waits.awaitBusy(counting, commitNanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
         } finally {
-            end();
+            waits.end();
         }
         for (int index = 0; index < commits.size(); index++) {
             CompletableFuture<Void> commit = commits.get(index);
@@ -370,35 +333,6 @@ final class ExtentWriter implements AutoCloseable {
             }
         }
         requireQuorum();
-    }
-
-    /** Once it can be read, a code need not wait long for its quorum: it can be written elsewhere. Where all are slow, all get more time. */
-    private void awaitCode(CommitTally counting) throws InterruptedException {
-        long begun = System.nanoTime();
-        counting.await(volume.scheme()::isReadQuorum, COMMIT_TIMEOUT);
-        long twice = 2 * (System.nanoTime() - begun);
-        counting.await(volume.scheme()::isWriteQuorum, patience.forCommit(Math.max(twice, GRACE.toNanos())));
-        counting.awaitRest(
-                volume.scheme()::isWriteQuorum,
-                patience.forCommit(Math.clamp(twice, CODED_GRACE.toNanos(), GRACE.toNanos())));
-    }
-
-    private void awaitBusy(CommitTally counting) throws InterruptedException {
-        while (true) {
-            long busy = counting.pending().mapToLong(this::busyNanos).max().orElse(0);
-            long left = Math.min(busy, COMMIT_TIMEOUT.toNanos() - (System.nanoTime() - commitNanos));
-            if (left <= 0) {
-                return;
-            }
-            counting.awaitAll(Duration.ofNanos(left));
-        }
-    }
-
-    private void end() {
-        if (underWay) {
-            underWay = false;
-            patience.extentEnds();
-        }
     }
 
     /** Whether the extent counts with the members that are left. */
@@ -508,7 +442,7 @@ final class ExtentWriter implements AutoCloseable {
 
     @Override
     public void close() {
-        end();
+        waits.end();
         if (encoder != null) {
             encoder.close();
         }
