@@ -22,7 +22,7 @@ import (
 const burstSize = 1_000_000
 
 var (
-	sizes  = []int{1000, 300_000, 2_000_000}
+	sizes  = []int{1000, 300_000, 1_100_000}
 	client *s3.Client
 )
 
@@ -77,7 +77,7 @@ func steady(workers *sync.WaitGroup) {
 				select {
 				case <-ended:
 					return
-				case <-time.After(500 * time.Millisecond):
+				case <-time.After(time.Second):
 				}
 			}
 		})

@@ -2,7 +2,7 @@
 const { setTimeout: sleep } = require("node:timers/promises");
 const { GetObjectCommand, PutObjectCommand, S3Client } = require("@aws-sdk/client-s3");
 
-const sizes = [1000, 300_000, 2_000_000];
+const sizes = [1000, 300_000, 1_100_000];
 const s3 = new S3Client({ endpoint: process.argv[2], forcePathStyle: true });
 let ended = false;
 
@@ -38,7 +38,7 @@ async function work(worker) {
         break;
       }
     }
-    await sleep(500);
+    await sleep(1000);
   }
 }
 

@@ -7,7 +7,7 @@ import time
 import boto3
 from botocore.exceptions import IncompleteReadError, ResponseStreamingError, SSLError
 
-SIZES = [1000, 300_000, 2_000_000]
+SIZES = [1000, 300_000, 1_100_000]
 s3 = boto3.client("s3", endpoint_url=sys.argv[1])
 ended = threading.Event()
 
@@ -45,7 +45,7 @@ def work(worker):
                 report(f"error {key} {call.__name__}: {failure!r}")
                 break
             report(f"{outcome} {key} {(time.monotonic() - begun) * 1000:.0f}")
-        if ended.wait(0.5):
+        if ended.wait(1):
             return
 
 

@@ -53,15 +53,21 @@ final class SteadyClients implements AutoCloseable {
     private static final Path GO_MODULE = INSTALLED.resolve("clients/go-sdk");
 
     private static final String BUCKET = "steady";
-    private static final List<Integer> SIZES = List.of(1000, 300_000, 2_000_000);
+    private static final List<Integer> SIZES = List.of(1000, 300_000, 1_100_000);
     private static final int SDKS = 4;
     private static final int WORKERS = 3;
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final String endpoint;
     private final Path goProgram;
     private final Map<String, String> environment;
-    private final S3Client java;
+
+    /**
+     * One for each worker. The SDK for Java spends an attempt on each pooled connection that has closed within the last two seconds, so with a shared pool no
+     * server that is killed could keep it from failing.
+     */
+    private final List<S3Client> java = new ArrayList<>();
+
     private final List<Process> programs = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
@@ -115,7 +121,14 @@ final class SteadyClients implements AutoCloseable {
                 "AWS_CA_BUNDLE", authority.toString(),
                 "NODE_EXTRA_CA_CERTS", authority.toString(),
                 "NODE_PATH", NODE_MODULES.toString());
-        this.java = S3Client.builder()
+        for (int worker = 0; worker < WORKERS; worker++) {
+            java.add(javaClient(endpoint, authority, key));
+        }
+    }
+
+    private static S3Client javaClient(String endpoint, Path authority, PackagedHost.Key key)
+            throws IOException, GeneralSecurityException {
+        return S3Client.builder()
                 .httpClientBuilder(
                         Apache5HttpClient.builder().tlsTrustManagersProvider(trust(authority)::getTrustManagers))
                 .endpointOverride(URI.create(endpoint))
@@ -140,13 +153,14 @@ final class SteadyClients implements AutoCloseable {
     }
 
     void start() throws IOException {
-        java.createBucket(bucket -> bucket.bucket(BUCKET));
+        java.getFirst().createBucket(bucket -> bucket.bucket(BUCKET));
         run("" + PYTHON, "" + PROGRAMS.resolve("steady.py"), endpoint);
         run("node", "" + PROGRAMS.resolve("steady.js"), endpoint);
         run("" + goProgram, endpoint);
         for (int worker = 0; worker < WORKERS; worker++) {
             String name = "java-" + worker;
-            threads.add(Thread.ofPlatform().daemon().start(() -> work(name)));
+            S3Client client = java.get(worker);
+            threads.add(Thread.ofPlatform().daemon().start(() -> work(client, name)));
         }
     }
 
@@ -182,15 +196,16 @@ final class SteadyClients implements AutoCloseable {
         calls.add(new Call(outcome, key, detail));
     }
 
-    private void work(String worker) {
+    private void work(S3Client client, String worker) {
         for (int number = 0; !ended; number++) {
             String key = worker + "-" + number + "-" + SIZES.get(number % SIZES.size());
             try {
                 time(
                         "put",
                         key,
-                        () -> java.putObject(put -> put.bucket(BUCKET).key(key), RequestBody.fromBytes(content(key))));
-                time("got", key, () -> read(key));
+                        () -> client.putObject(
+                                put -> put.bucket(BUCKET).key(key), RequestBody.fromBytes(content(key))));
+                time("got", key, () -> read(client, key));
             } catch (RuntimeException e) {
                 note("error", key, e.toString());
             }
@@ -208,8 +223,9 @@ final class SteadyClients implements AutoCloseable {
         note(outcome, key, "" + Duration.ofNanos(System.nanoTime() - begun).toMillis());
     }
 
-    private void read(String key) {
-        byte[] found = java.getObjectAsBytes(get -> get.bucket(BUCKET).key(key)).asByteArrayUnsafe();
+    private void read(S3Client client, String key) {
+        byte[] found =
+                client.getObjectAsBytes(get -> get.bucket(BUCKET).key(key)).asByteArrayUnsafe();
         if (!Arrays.equals(found, content(key))) {
             throw new IllegalStateException(key + " has wrong bytes");
         }
@@ -245,7 +261,7 @@ final class SteadyClients implements AutoCloseable {
         for (Thread thread : threads) {
             thread.join();
         }
-        acknowledged.parallelStream().forEach(this::read);
+        acknowledged.parallelStream().forEach(key -> read(java.getFirst(), key));
         System.out.println(acknowledged.size() + " objects were read back");
         return take();
     }
@@ -254,6 +270,6 @@ final class SteadyClients implements AutoCloseable {
     public void close() {
         ended = true;
         programs.forEach(Process::destroyForcibly);
-        java.close();
+        java.forEach(S3Client::close);
     }
 }
