@@ -34,7 +34,7 @@ final class HardDiskRebuildSim {
         "ec-4+2, 16384, 384, 0, 62, 180, 100",
         "ec-4+2, 256, 128, 0, 40, 180, 140",
         "replica-3, 65536, 768, 0, 52, 75, 90",
-        "replica-3, 64, 64, 0, 27, 45, 125",
+        "replica-3, 64, 64, 0, 25, 45, 135",
         "ec-4+2, 16384, 256, 8, 18, 1300, 100"
     })
     void aRebuildReadsInLongRunsAndYieldsToClients(

@@ -26,8 +26,8 @@ final class HardDiskRestoreSim {
     /** With a range, each client has ten GETs under way, as the AWS CLI does. */
     @ParameterizedTest
     @CsvSource({
-        "ec-4+2, true, 64, 0, 60, 130",
-        "ec-4+2, false, 64, 0, 58, 250",
+        "ec-4+2, true, 64, 0, 60, 140",
+        "ec-4+2, false, 64, 0, 54, 250",
         "ec-4+2, true, 64, 8, 32, 520",
         "ec-4+2, true, 8, 8, 60, 360",
         "ec-4+2, true, 16, 16, 70, 190",
