@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -17,17 +18,22 @@ import org.slf4j.LoggerFactory;
  * code, and on a processor without the instructions it stays so. So a thread of its own runs it until it is clearly faster than the plain code
  * and gives the same result, or until a number of looks is used up.
  *
- * <p>A probe and the compilation take seconds of processor time, so only large work should start one. {@code server.options} has the kernels'
+ * <p>A probe and the compilation take seconds of processor time, so it starts only when the plain code has taken about as much. {@code server.options} has the kernels'
  * methods compiled early and ahead of all others; a new kernel needs its lines there.
  */
 public final class KernelProbe {
     private static final Logger LOG = LoggerFactory.getLogger(KernelProbe.class);
 
+    /** The plain code needs about a second for so many bytes. */
+    static final long BYTES_BEFORE_PROBE = 512 << 20;
+
     /** A kernel needs a small part of these looks to get compiled. They bound the processor time of one that cannot win. */
     private static final int MAX_LOOKS = 1500;
 
+    private static final int REFINING_LOOKS = 25;
+
     /** A smaller gain could be an error of the timing. */
-    private static final double REQUIRED_GAIN = 1.3;
+    static final double REQUIRED_GAIN = 1.3;
 
     /** A run that other threads interrupted looks slow, so a gain must show between the best of this many runs of each. */
     private static final int ROUNDS = 9;
@@ -48,7 +54,10 @@ public final class KernelProbe {
     private final int maxLooks;
     private final AtomicBoolean started = new AtomicBoolean();
     private final CountDownLatch decided = new CountDownLatch(1);
-    private volatile boolean faster;
+    private final AtomicLong plainBytes = new AtomicLong();
+
+    /** How many times as fast as the plain code the kernel is; 0 unless it is in use. */
+    private volatile double acceptedGain;
 
     /** Both suppliers do the same work on the same data, some 100 microseconds of it, and give the same result. */
     public KernelProbe(String name, LongSupplier plain, LongSupplier vector) {
@@ -65,17 +74,12 @@ public final class KernelProbe {
         this.maxLooks = maxLooks;
     }
 
-    /** False until decided; the first call starts the probe. */
-    public boolean vectorIsFaster() {
-        if (!faster) {
+    /** Returns how many times as fast the kernel does some work, or 0 if the plain code has to do it. */
+    public double gainFor(long bytes) {
+        if (!started.get() && plainBytes.addAndGet(bytes) >= BYTES_BEFORE_PROBE) {
             start();
         }
-        return faster;
-    }
-
-    /** The same answer for work that is too small to be worth a probe: it starts none. */
-    public boolean vectorIsKnownToBeFaster() {
-        return faster;
+        return acceptedGain;
     }
 
     private void start() {
@@ -87,7 +91,7 @@ public final class KernelProbe {
     /** Waits for the decision, starting the probe if need be. */
     public boolean awaitDecision(Duration timeout) throws InterruptedException {
         start();
-        return decided.await(timeout.toNanos(), TimeUnit.NANOSECONDS) && faster;
+        return decided.await(timeout.toNanos(), TimeUnit.NANOSECONDS) && acceptedGain > 0;
     }
 
     private void run() {
@@ -125,8 +129,10 @@ public final class KernelProbe {
                 gain = (double) plainNanos / best(vector);
             }
             if (gain >= REQUIRED_GAIN && keepsVectorsInRegisters() && vector.getAsLong() == expected) {
-                faster = true;
-                LOG.info("{}: vector kernel in use", name);
+                acceptedGain = gain;
+                refine(plainNanos);
+                LOG.info(
+                        "{}: vector kernel in use, {} times as fast as plain code", name, Math.round(acceptedGain * 10) / 10.0);
                 return;
             }
             Thread.sleep(PAUSE_MILLIS);
@@ -135,6 +141,16 @@ public final class KernelProbe {
                 "{}: plain code in use, the vector kernel runs at {} of its speed",
                 name,
                 Math.round(gain * 100) / 100.0);
+    }
+
+    /** A kernel is accepted as soon as it wins, which may be before its last method is compiled. */
+    private void refine(long plainNanos) throws InterruptedException {
+        double best = acceptedGain;
+        for (int look = 0; look < REFINING_LOOKS; look++) {
+            Thread.sleep(PAUSE_MILLIS);
+            best = Math.max(best, (double) plainNanos / best(vector));
+        }
+        acceptedGain = best;
     }
 
     /** In a young JVM the plain code is slow too, and can lose even to a kernel that puts every vector on the heap and always will. */

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 public final class Md5 {
     public static final int DIGEST_BYTES = 16;
 
-    private static final Md5Lanes LANES = new Md5Lanes(Md5Lanes.PROBE::vectorIsFaster, HashThreads.forThisMachine());
+    private static final Md5Lanes LANES = new Md5Lanes(Md5Lanes::fewestStreams, HashThreads.forThisMachine());
 
     private Md5() {}
 
@@ -16,8 +16,8 @@ public final class Md5 {
     }
 
     /**
-     * For an object among others: from six at a time on they are hashed side by side, eight at two thirds of the cost, sixty-four
-     * at a quarter. Best given what arrives as it arrives, some 64 KiB at a time.
+     * For an object among others: from three to six at a time on, depending on the processor, they are hashed side by side, and many at a
+     * quarter of the cost. Best given what arrives as it arrives, some 64 KiB at a time.
      *
      * @param expectedBytes about how long it is; {@link Long#MAX_VALUE} when nobody knows
      */

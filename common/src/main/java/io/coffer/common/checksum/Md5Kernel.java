@@ -42,6 +42,11 @@ final class Md5Kernel {
     /** Word {@code w} of lane {@code l}'s bytes at {@code w * LANES + l}. */
     private final int[] words = new int[BLOCKS_AT_ONCE * WORDS_PER_BLOCK * LANES];
 
+    /** The lanes of one vector. */
+    static int lanesAtOnce() {
+        return SPECIES.length();
+    }
+
     /**
      * Compresses {@code length} bytes of each of the first {@code count} lanes.
      *

@@ -14,6 +14,9 @@ final class Md5LaneStream implements Md5Stream {
 
     private static final int LENGTH_BYTES = Long.BYTES;
 
+    /** The fewest streams in a batch that is faster than plain code. */
+    final int usefulLanes;
+
     // Guarded by the lanes' lock; the array's content belongs to the batch that the stream runs in.
     final int[] state = Md5Scalar.newState();
     final Deque<byte[]> pending = new ArrayDeque<>();
@@ -28,7 +31,8 @@ final class Md5LaneStream implements Md5Stream {
     private long bytes;
     private boolean closed;
 
-    Md5LaneStream(Md5Lanes lanes) {
+    Md5LaneStream(Md5Lanes lanes, int usefulLanes) {
+        this.usefulLanes = usefulLanes;
         this.lanes = lanes;
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +39,11 @@ final class Md5Lanes {
     /** A batch of so many lanes is worth starting beside another one; smaller ones only take lanes from each other. */
     private static final int HALF_FULL = Md5Kernel.LANES / 2;
 
-    /** With fewer streams at a time than this, each is better off alone, where the JDK's code is used. */
-    static final int LANES_WORTHWHILE = 6;
+    /** Fewer streams at a time are better off alone, with the JDK's code, however fast the kernel is. */
+    private static final int FEWEST_STREAMS = 3;
+
+    /** So many gain from every kernel that the probe accepts. */
+    static final int ENOUGH_STREAMS = 6;
 
     /** Shorter objects are over before a lane is filled. */
     static final long MIN_OBJECT_BYTES = 8L * CHUNK_BYTES;
@@ -48,11 +51,13 @@ final class Md5Lanes {
     /** Spare chunks kept: those of 64 streams. */
     private static final int MAX_SPARE_CHUNKS = 256;
 
-    private static final int PROBE_BYTES = 8 * Md5Kernel.STEP_BYTES;
+    private static final int PROBE_BYTES = 16 * Md5Kernel.STEP_BYTES;
+
+    private static final byte[][] PROBE_DATA = probeData();
 
     static final KernelProbe PROBE = new KernelProbe("md5", Md5Lanes::probePlain, new VectorProbe()::run);
 
-    private final BooleanSupplier vectorIsFaster;
+    private final LongToIntFunction fewestStreams;
     private final HashThreads threads;
     private final AtomicInteger open = new AtomicInteger();
     private final ReentrantLock lock = new ReentrantLock();
@@ -64,10 +69,24 @@ final class Md5Lanes {
     private long batches;
     private long lanesUsed;
 
-    /** @param threads for streams that are too few to fill lanes */
-    Md5Lanes(BooleanSupplier vectorIsFaster, HashThreads threads) {
+    /**
+     * @param fewestStreams is told the length of a new stream, and gives the number of streams from which lanes pay
+     * @param threads for streams that are too few to fill lanes
+     */
+    Md5Lanes(LongToIntFunction fewestStreams, HashThreads threads) {
         this.threads = threads;
-        this.vectorIsFaster = vectorIsFaster;
+        this.fewestStreams = fewestStreams;
+    }
+
+    /** A vector takes the same time however many of its lanes are in use, and one of the streams is usually busy with other work. */
+    static int fewestStreams(long expectedBytes) {
+        double gain = PROBE.gainFor(Math.min(expectedBytes, KernelProbe.BYTES_BEFORE_PROBE / Md5Kernel.LANES));
+        return gain == 0
+                ? Integer.MAX_VALUE
+                : Math.clamp(
+                        (long) Math.ceil(KernelProbe.REQUIRED_GAIN * Md5Kernel.lanesAtOnce() / gain) + 1,
+                        FEWEST_STREAMS,
+                        ENOUGH_STREAMS);
     }
 
     Md5Stream newStream(long expectedBytes) {
@@ -75,8 +94,9 @@ final class Md5Lanes {
             return new Md5.Alone();
         }
         int streams = open.incrementAndGet();
-        return streams >= LANES_WORTHWHILE && streams <= MAX_STREAMS && vectorIsFaster.getAsBoolean()
-                ? new Md5LaneStream(this)
+        int fewest = streams >= FEWEST_STREAMS ? fewestStreams.applyAsInt(expectedBytes) : Integer.MAX_VALUE;
+        return streams >= fewest && streams <= MAX_STREAMS
+                ? new Md5LaneStream(this, fewest - 1)
                 : new Md5PipelinedStream(threads, () -> open.get() <= 2 * threads.count(), this::closed);
     }
 
@@ -114,7 +134,7 @@ final class Md5Lanes {
             }
             int share = Math.max(chunksAtATime, MANY_PENDING_OF_ALL / Math.max(1, open.get()));
             int many = Math.clamp(share, 1, MANY_PENDING);
-            boolean company = running == 0 && ready.size() >= LANES_WORTHWHILE - 1;
+            boolean company = running == 0 && ready.size() >= stream.usefulLanes;
             if (ready.size() >= Md5Kernel.LANES || (stream.pending.size() > many && company)) {
                 runBatch();
             }
@@ -245,7 +265,7 @@ final class Md5Lanes {
     private static long probePlain() {
         MessageDigest md5 = Digests.MD5.create();
         long sum = 0;
-        for (byte[] lane : probeData()) {
+        for (byte[] lane : PROBE_DATA) {
             sum = 31 * sum + Arrays.hashCode(md5.digest(lane));
         }
         return sum;
@@ -258,7 +278,7 @@ final class Md5Lanes {
         long run() {
             Md5Kernel warm = kernel == null ? new Md5Kernel() : kernel;
             kernel = warm;
-            byte[][] data = probeData();
+            byte[][] data = PROBE_DATA;
             int[][] states = new int[data.length][];
             Arrays.setAll(states, lane -> Md5Scalar.newState());
             warm.compress(states, data, data.length, PROBE_BYTES);

@@ -28,11 +28,6 @@ public final class ErasureCode {
         return new ErasureCode(scheme, Kernel.PROBED);
     }
 
-    /** Announces much data, which may come in small pieces. From then on the process looks for a faster kernel; small objects never make it look. */
-    public void expectMuchData() {
-        kernel.expectMuchData();
-    }
-
     /** Computes the parity cells of a row from all its data cells. */
     public void encode(ByteBuffer[] cells, ByteBuffer[] parity) {
         requireCount("data cells", cells.length, scheme.data());

@@ -17,16 +17,16 @@ enum Kernel {
 
     private static final int PROBE_BYTES = 8 * 1024;
 
-    /** Shorter cells don't start the probe, so a server that only gets small objects never pays for it. */
-    private static final int LARGE_BYTES = 64 * 1024;
-
     static final KernelProbe PROBE = new KernelProbe("erasure-code", PLAIN.sample(), VECTOR.sample());
 
     /** Sets each target to the sum of the sources times its row of {@code factors}, or adds that sum to it. */
     void multiply(int[][] factors, ByteBuffer[] sources, ByteBuffer[] targets, boolean add) {
         int length = targets[0].remaining();
         int done = 0;
-        if (length >= VectorKernel.STEP_BYTES && areDirect(sources) && areDirect(targets) && usesVectors(length)) {
+        if (length >= VectorKernel.STEP_BYTES
+                && areDirect(sources)
+                && areDirect(targets)
+                && usesVectors((long) length * sources.length)) {
             done = length - length % VectorKernel.STEP_BYTES;
             VectorKernel.multiply(factors, sources, targets, done, add);
         }
@@ -35,15 +35,11 @@ enum Kernel {
         }
     }
 
-    void expectMuchData() {
-        var _ = usesVectors(LARGE_BYTES);
-    }
-
-    private boolean usesVectors(int length) {
+    private boolean usesVectors(long bytes) {
         return switch (this) {
             case PLAIN -> false;
             case VECTOR -> true;
-            case PROBED -> length >= LARGE_BYTES ? PROBE.vectorIsFaster() : PROBE.vectorIsKnownToBeFaster();
+            case PROBED -> PROBE.gainFor(bytes) > 0;
         };
     }
 

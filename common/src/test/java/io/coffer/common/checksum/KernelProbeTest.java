@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -30,7 +31,34 @@ class KernelProbeTest {
     void aFasterKernelThatAgreesIsUsed() throws Exception {
         KernelProbe probe = probe(work(1_000, 7), work(100, 7));
         assertThat(probe.awaitDecision(LONG)).isTrue();
-        assertThat(probe.vectorIsFaster()).isTrue();
+        assertThat(probe.gainFor(1)).isGreaterThanOrEqualTo(KernelProbe.REQUIRED_GAIN);
+    }
+
+    @Test
+    void aProbeStartsOnlyWhenThePlainCodeHasDoneMuchWork() {
+        long before = probes();
+        Semaphore prepared = new Semaphore(0);
+        KernelProbe probe = new KernelProbe(
+                "late",
+                () -> 1,
+                () -> 1,
+                () -> {
+                    prepared.acquireUninterruptibly();
+                    return Optional.of("no module");
+                },
+                3);
+
+        assertThat(probe.gainFor(KernelProbe.BYTES_BEFORE_PROBE - 1)).isZero();
+        assertThat(probes()).isEqualTo(before);
+        assertThat(probe.gainFor(1)).isZero();
+        assertThat(probes()).isEqualTo(before + 1);
+        prepared.release();
+    }
+
+    private static long probes() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("probe-late"))
+                .count();
     }
 
     @Test
@@ -79,11 +107,11 @@ class KernelProbeTest {
     void aWrongOrBrokenKernelIsNeverUsed() throws Exception {
         KernelProbe wrong = probe(work(100, 7), work(1, 8));
         assertThat(wrong.awaitDecision(LONG)).isFalse();
-        assertThat(wrong.vectorIsFaster()).isFalse();
+        assertThat(wrong.gainFor(1)).isZero();
         KernelProbe broken = probe(work(100, 7), () -> {
             throw new NoClassDefFoundError("jdk/incubator/vector/ByteVector");
         });
         assertThat(broken.awaitDecision(LONG)).isFalse();
-        assertThat(broken.vectorIsFaster()).isFalse();
+        assertThat(broken.gainFor(1)).isZero();
     }
 }

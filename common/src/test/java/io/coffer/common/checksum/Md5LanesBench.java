@@ -39,7 +39,9 @@ public class Md5LanesBench {
         @Setup
         public void start() throws InterruptedException {
             boolean faster = Md5Lanes.PROBE.awaitDecision(Duration.ofSeconds(60));
-            lanes = new Md5Lanes(() -> vector && faster, new HashThreads(0, 0, Runnable::run));
+            lanes = new Md5Lanes(
+                    bytes -> vector && faster ? Md5Lanes.fewestStreams(bytes) : Integer.MAX_VALUE,
+                    new HashThreads(0, 0, Runnable::run));
         }
     }
 

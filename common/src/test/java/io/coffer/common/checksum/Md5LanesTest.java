@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Md5LanesTest {
     private static final long LARGE = Long.MAX_VALUE;
 
-    private final Md5Lanes lanes = new Md5Lanes(() -> true, HashThreads.forThisMachine());
+    private final Md5Lanes lanes = new Md5Lanes(_ -> Md5Lanes.ENOUGH_STREAMS, HashThreads.forThisMachine());
 
     private static byte[] random(SplittableRandom random, int length) {
         byte[] data = new byte[length];
@@ -34,7 +34,7 @@ class Md5LanesTest {
     /** Streams that are made when others are open go into lanes. */
     private List<Md5Stream> laneStreams(int count) {
         List<Md5Stream> streams = new ArrayList<>();
-        for (int i = 0; i < Md5Lanes.LANES_WORTHWHILE - 1; i++) {
+        for (int i = 0; i < Md5Lanes.ENOUGH_STREAMS - 1; i++) {
             assertThat(lanes.newStream(LARGE)).isInstanceOf(Md5PipelinedStream.class);
         }
         for (int i = 0; i < count; i++) {
@@ -183,7 +183,7 @@ class Md5LanesTest {
         assertThat(lanes.newStream(LARGE)).isInstanceOf(Md5LaneStream.class);
         assertThatThrownBy(() -> streams.getFirst().update(new byte[1])).isInstanceOf(IllegalStateException.class);
 
-        Md5Lanes plain = new Md5Lanes(() -> false, HashThreads.forThisMachine());
+        Md5Lanes plain = new Md5Lanes(_ -> Integer.MAX_VALUE, HashThreads.forThisMachine());
         for (int i = 0; i < 20; i++) {
             assertThat(plain.newStream(LARGE)).isInstanceOf(Md5PipelinedStream.class);
         }

@@ -34,9 +34,6 @@ final class StripeEncoder implements AutoCloseable {
         this.striping = new Striping(extentLength, scheme.data());
         this.cells = cells;
         this.parity = cells.stream().map(PooledBuffer::buffer).toArray(ByteBuffer[]::new);
-        if (extentLength >= Striping.CELL_BYTES) {
-            code.expectMuchData();
-        }
     }
 
     /** Consumes the buffer. Behind the extent's last byte it fills the last row with zeros. */
@@ -71,7 +68,7 @@ final class StripeEncoder implements AutoCloseable {
         }
     }
 
-    /** Encrypted bytes come on the heap, where coding is several times slower than copying them out first. */
+    /** Compressed and rewritten bytes come on the heap, where coding is several times slower than copying them out first. */
     private void addToParity(int index, ByteBuffer piece) {
         try (PooledBuffer copy =
                 piece.isDirect() ? null : pool.tryTake(1).map(List::getFirst).orElse(null)) {
