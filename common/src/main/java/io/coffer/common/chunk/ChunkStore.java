@@ -56,9 +56,11 @@ public interface ChunkStore {
     /**
      * Asks for a long range that the caller will read in order and to its end. It never waits.
      *
+     * @param isCiphertext whether the whole chunk is encrypted, and the caller will authenticate every byte that it uses. The bytes then travel without
+     *     TLS, so an attacker on the network can see them, and can change them in a way that their checksums miss
      * @return null if the bytes are better read piece by piece now
      */
-    default @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length) {
+    default @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length, boolean isCiphertext) {
         return null;
     }
 

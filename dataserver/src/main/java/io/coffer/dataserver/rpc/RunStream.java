@@ -38,7 +38,7 @@ final class RunStream extends ServerStream implements DiskQueue.Task {
         super(connection, id, chunk.disk(), request.getRequest(), span("read chunk", request.getTrace()));
         this.chunk = chunk;
         this.request = request;
-        this.lane = lane;
+        this.lane = request.getCiphertext() ? lane.bare() : lane;
         this.queue = connection.service().threads().reading(chunk.disk());
         this.start = request.getOffset() / BLOCK * BLOCK;
         this.position = start;
@@ -111,7 +111,8 @@ final class RunStream extends ServerStream implements DiskQueue.Task {
         }
         end = Math.min(length, Math.ceilDiv(wantedEnd, BLOCK) * BLOCK);
         int[] checksums = readPiece();
-        ChunkMessages.Run.Builder run = ChunkMessages.Run.newBuilder().setBytes((int) (end - start));
+        ChunkMessages.Run.Builder run =
+                ChunkMessages.Run.newBuilder().setBytes((int) (end - start)).setBare(request.getCiphertext());
         for (long at = start; at < end; at += BLOCK) {
             run.addChecksums(checksums[(int) (at / BLOCK)]);
         }

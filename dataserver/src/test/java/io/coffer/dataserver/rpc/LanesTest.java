@@ -106,7 +106,7 @@ final class LanesTest {
                 }
                 int start = random.nextInt(2) * random.nextInt(70_000);
                 int end = bytes.length - random.nextInt(2) * random.nextInt(60_000);
-                try (ChunkRun run = wire.chunks().openRun(chunk, start, end - start)) {
+                try (ChunkRun run = wire.chunks().openRun(chunk, start, end - start, random.nextBoolean())) {
                     for (int at = start, count; at < end; at += count) {
                         at += random.nextInt(10) == 0 ? random.nextInt(end - at) : 0;
                         ByteBuffer piece = buffer(random, end - at);
@@ -144,12 +144,35 @@ final class LanesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyARunOfCiphertextLeavesTheTlsSessionWhichThenGoesOn(boolean isCiphertext) throws Exception {
+        byte[] later = OpenStore.bytes(2, 100_000);
+        try (Wire wire = connectOverTls(false, false);
+                Tap tap = new Tap(wire.server.address())) {
+            wire.callAt(tap.address());
+            store.called = wire.chunks();
+
+            ByteBuffer read = ByteBuffer.allocateDirect(LONG.length);
+            try (ChunkRun run = wire.chunks().openRun(store.address(1), 0, LONG.length, isCiphertext)) {
+                run.read(0, read, () -> MINUTE);
+            }
+            store.put(store.address(2), later);
+
+            assertThat(read.flip()).isEqualTo(ByteBuffer.wrap(LONG));
+            assertThat(store.get(store.address(2), later.length)).isEqualTo(later);
+            assertThat(tap.streamsWith(Arrays.copyOf(LONG, 32))).isEqualTo(isCiphertext ? 1 : 0);
+            assertThat(tap.streamsWith(Arrays.copyOf(later, 32))).isZero();
+            assertThat(wire.metric("lanes.requests")).isEqualTo(3);
+        }
+    }
+
     @Test
     void requestsOpenLanesUpToTheLimitAndNeverNeedOne() throws Exception {
         try (Wire wire = Wire.to(store.store, null, PATIENT, ChunkServerOptions.DEFAULT)) {
             store.called = wire.chunks();
             assertThat(store.get(store.address(1), LONG.length)).isEqualTo(LONG);
-            Callable<ChunkRun> run = () -> wire.chunks().openRun(store.address(1), 0, LONG.length);
+            Callable<ChunkRun> run = () -> wire.chunks().openRun(store.address(1), 0, LONG.length, false);
 
             try (ChunkRun _ = await().until(run, Objects::nonNull);
                     ChunkRun _ = await().until(run, Objects::nonNull)) {
@@ -184,7 +207,7 @@ final class LanesTest {
     @Test
     void aRunThatIsNotReadLosesItsLane() throws Exception {
         try (Wire wire = Wire.withLanes(1, store.store, null, Wire.IMPATIENT, ChunkServerOptions.DEFAULT);
-                ChunkRun run = wire.chunks().openRun(store.address(1), 0, LONG.length)) {
+                ChunkRun run = wire.chunks().openRun(store.address(1), 0, LONG.length, false)) {
             await().until(() -> wire.metric("lanes") == 0);
 
             wire.awaitNothingHeld();
@@ -207,7 +230,7 @@ final class LanesTest {
             ChunkStore chunks = wire.chunks();
             long before = ChunkTransport.ALLOCATOR.pinnedDirectMemory();
             while (runs.size() < lanes) {
-                runs.add(chunks.openRun(store.address(1), 0, LONG.length));
+                runs.add(chunks.openRun(store.address(1), 0, LONG.length, false));
             }
 
             await().during(Duration.ofMillis(500))

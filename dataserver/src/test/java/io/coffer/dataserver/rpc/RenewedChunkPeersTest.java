@@ -82,7 +82,7 @@ final class RenewedChunkPeersTest {
     void transfersEndOnTheirConnectionsWhileNewRequestsTakeOthers(Bodies bodies) throws Exception {
         try (Wire wire = connect(bodies);
                 ChunkWriter writer = halfWritten(wire);
-                ChunkRun run = wire.chunks().openRun(store.address(1), 0, LONG.length)) {
+                ChunkRun run = wire.chunks().openRun(store.address(1), 0, LONG.length, false)) {
             assertThat(run == null).isEqualTo(bodies == Bodies.IN_FRAMES);
             server.present();
             caller.present();

@@ -33,6 +33,7 @@ final class RemoteChunkRun extends ClientStream implements ChunkRun {
     private final long timeoutNanos;
     private final long start;
     private final long wantedEnd;
+    private final boolean isCiphertext;
     private final CompletableFuture<ChunkMessages.Run> answer = new CompletableFuture<>();
     private volatile @Nullable Exception failure;
 
@@ -49,6 +50,7 @@ final class RemoteChunkRun extends ClientStream implements ChunkRun {
         this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(read.getTimeoutMillis());
         this.start = read.getOffset() / BLOCK * BLOCK;
         this.wantedEnd = read.getOffset() + read.getLength();
+        this.isCiphertext = read.getCiphertext();
         this.position = start;
         deadline(System.nanoTime() + timeoutNanos);
         try {
@@ -104,7 +106,7 @@ final class RemoteChunkRun extends ClientStream implements ChunkRun {
 
     /** Fills an empty buffer with the next blocks, and verifies them. */
     private void receive(ByteBuffer blocks, long begun, Supplier<Duration> patience) throws ChunkException {
-        Lane lane = lease.lane();
+        Lane lane = answer.join().getBare() ? lease.lane().bare() : lease.lane();
         try {
             lane.read(blocks);
             while (blocks.hasRemaining()) {
@@ -150,7 +152,9 @@ final class RemoteChunkRun extends ClientStream implements ChunkRun {
             throw new ProtocolException("a run gets no " + type);
         }
         ChunkMessages.Run run = ChunkMessages.Run.parseFrom(head);
-        if (start + run.getBytes() < wantedEnd || run.getChecksumsCount() != BlockChecksums.blocksIn(run.getBytes())) {
+        if (start + run.getBytes() < wantedEnd
+                || run.getChecksumsCount() != BlockChecksums.blocksIn(run.getBytes())
+                || run.getBare() && !isCiphertext) {
             throw new ProtocolException("a run does not fit its request");
         }
         answer.complete(run);

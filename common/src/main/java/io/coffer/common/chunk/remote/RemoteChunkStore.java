@@ -136,7 +136,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     }
 
     @Override
-    public @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length) {
+    public @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length, boolean isCiphertext) {
         PeerConnection connection = shared.ifConnected();
         if (connection == null || readsFiles(connection) && local.isWorthTrying()) {
             return null;
@@ -147,7 +147,8 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         }
         CallTag tag = CallTag.of("read chunk", peer, chunk, length);
         tag.span().put("coffer.from", "network");
-        return new RemoteChunkRun(connection, lane, tag, reading(tag, chunk, offset, length));
+        return new RemoteChunkRun(
+                connection, lane, tag, reading(tag, chunk, offset, length).setCiphertext(isCiphertext));
     }
 
     @Override

@@ -21,6 +21,11 @@ public interface Lane extends AutoCloseable {
     /** Completes when a write can go on, or the lane is closed. */
     CompletableFuture<Void> writable();
 
+    /** The same connection without TLS, for the bytes of one request. Both sides must change over while the lane is empty. */
+    default Lane bare() {
+        return this;
+    }
+
     /** Whether its TLS keys have protected so many bytes that it must take no further request. */
     default boolean isWorn() {
         return false;

@@ -99,6 +99,11 @@ final class TlsLane implements Lane {
     }
 
     @Override
+    public Lane bare() {
+        return socket;
+    }
+
+    @Override
     public boolean isWorn() {
         return connection.isWorn();
     }

@@ -98,11 +98,12 @@ final class ChunkReads {
 
     /** Has a place send a range, or returns null if it is to be read piece by piece. */
     @Nullable
-    Run openRun(ChunkRange range, ReadOrder.Copy copy) {
+    Run openRun(ChunkRange range, ReadOrder.Copy copy, boolean isCiphertext) {
         ChunkStore store = copy.answers() && copy.complete()
                 ? places.stores().of(copy.place().node()).orElse(null)
                 : null;
-        ChunkRun bytes = store == null ? null : store.openRun(range.chunk(copy), range.position(), range.length());
+        ChunkRun bytes =
+                store == null ? null : store.openRun(range.chunk(copy), range.position(), range.length(), isCiphertext);
         return bytes == null ? null : new Run(copy, bytes);
     }
 

@@ -66,7 +66,10 @@ public final class ExtentRuns implements AutoCloseable {
 
     private void open(int index, long position, ReadOrder.Copy copy) {
         long from = striping.bytesBefore(index, position);
-        sources[index] = reads.openRun(first.part(from, (int) (striping.bytesBefore(index, end) - from)), copy);
+        // The reader of a sealed slice decrypts all its bytes. Other entries of a pack may be plaintext.
+        boolean isCiphertext = !slice.seal().isNone() && slice.packing() == null;
+        sources[index] =
+                reads.openRun(first.part(from, (int) (striping.bytesBefore(index, end) - from)), copy, isCiphertext);
         unasked[index] = sources[index] == null ? copy : null;
     }
 

@@ -111,6 +111,7 @@ final class MemoryChunkStore implements ChunkStore {
         private final long end;
         private long position;
         boolean closed;
+        boolean isCiphertext;
         Duration lastPatience = Duration.ZERO;
 
         MemoryRun(ChunkAddress chunk, long offset, int length) {
@@ -147,11 +148,12 @@ final class MemoryChunkStore implements ChunkStore {
     }
 
     @Override
-    public @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length) {
+    public @Nullable ChunkRun openRun(ChunkAddress chunk, long offset, int length, boolean isCiphertext) {
         if (!sendRuns.contains(chunk.disk())) {
             return null;
         }
         MemoryRun run = new MemoryRun(chunk, offset, length);
+        run.isCiphertext = isCiphertext;
         runs.add(run);
         return run;
     }

@@ -16,6 +16,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Packing;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
@@ -363,6 +364,26 @@ class ReadAheadTest extends ObjectDataFixture {
                         null)
                 .close();
         assertThat(store.hints.getFirst().ahead() / PIECE).isEqualTo(piecesAhead);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,false,true", "false,false,false", "true,true,false"})
+    void onlyAnExtentThatIsWhollyEncryptedMayTravelWithoutTls(boolean sealed, boolean packed, boolean isCiphertext) throws Exception {
+        encrypted = sealed;
+        given("replica-3", 3 * PIECE, 4 * PIECE);
+        members.forEach(member -> store.sendRuns.add(member.disk()));
+        ExtentSlice own = slices.getFirst();
+        Packing packing = packed ? new Packing((int) own.extentLength(), 0, own.origin()) : null;
+        ExtentSlice slice = new ExtentSlice(own.extent(), own.volume(), own.owner(), own.extentLength(), 0, own.length(), own.seal(), null, 0, packing);
+
+        Client client = new Client();
+        try (S3Response.Body body =
+                downloads.body(bucket(), "k", found(List.of(slice), 0, content.length), sealed ? keys() : null)) {
+            body.writeTo(client);
+        }
+
+        assertThat(client.got.toByteArray()).isEqualTo(content);
+        assertThat(store.runs).singleElement().matches(run -> run.isCiphertext == isCiphertext);
     }
 
     @ParameterizedTest
