@@ -8,6 +8,8 @@ import io.coffer.deploy.cli.cluster.LoopbackPorts;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -92,19 +94,17 @@ final class Rehearsal {
         }
     }
 
-    /** Starts four nodes, and sends coded and replicated objects through all their gateways. */
+    /** Starts four nodes, and sends coded and replicated objects through all their gateways. All but the first serve TLS, as installed hosts do. */
     private void cluster(Duration traffic) throws Exception {
         int admin = freePort();
         List<Integer> gateways = new ArrayList<>();
-        List<Integer> admins = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
             gateways.add(freePort());
-            admins.add(freePort());
         }
         startNode(
                 0,
                 gateways.getFirst(),
-                admins.getFirst(),
+                freePort(),
                 "initialize: true\nfounding.protection: ec-2+2\n" + metaserver(metaserver, admin));
         awaitReady(admin);
         try (AdminClient client =
@@ -117,12 +117,13 @@ final class Rehearsal {
                 startNode(
                         i,
                         gateways.get(i),
-                        admins.get(i),
+                        freePort(),
                         "node.token: " + token + "\n"
-                                + (votes ? metaserver(freePort(), freePort()) : "roles: [gateway, dataserver]\n"));
+                                + (votes ? metaserver(freePort(), freePort()) : "roles: [gateway, dataserver]\n")
+                                + "tls.enabled: true\n");
             }
-            for (int gateway : admins) {
-                awaitReady(gateway);
+            for (int gateway : gateways) {
+                await("port " + gateway + " is open", () -> isOpen(gateway));
             }
             await(
                     "both metadata groups have followers",
@@ -134,7 +135,7 @@ final class Rehearsal {
                             == 2);
         }
 
-        send(gateways, "coded", traffic.dividedBy(2));
+        send(gateways, "coded", traffic);
         await(
                 "new buckets are replicated",
                 () -> Coffer.run("admin", "--admin", url(admin), "protection", "default", "replica-3") == 0);
@@ -144,10 +145,14 @@ final class Rehearsal {
     private static void send(List<Integer> gateways, String bucket, Duration duration) throws Exception {
         List<Callable<Boolean>> clients = new ArrayList<>();
         for (int port : gateways) {
-            clients.add(() -> {
-                UsualTraffic.WRITES.send(url(port), bucket + port, ACCESS_KEY, SECRET_KEY, duration);
-                return true;
-            });
+            String url = port == gateways.getFirst() ? url(port) : "https://127.0.0.1:" + port;
+            for (UsualTraffic traffic : List.of(UsualTraffic.WRITES, UsualTraffic.BACKUPS)) {
+                String own = bucket + clients.size();
+                clients.add(() -> {
+                    traffic.send(url, own, ACCESS_KEY, SECRET_KEY, duration);
+                    return true;
+                });
+            }
         }
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (Future<Boolean> client : threads.invokeAll(clients)) {
@@ -209,6 +214,14 @@ final class Rehearsal {
                 throw new IOException("gave up waiting until " + event);
             }
             Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    private static boolean isOpen(int port) {
+        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 

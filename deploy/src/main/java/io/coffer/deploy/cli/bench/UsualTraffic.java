@@ -25,6 +25,9 @@ public final class UsualTraffic {
     public static final UsualTraffic WRITES =
             new UsualTraffic(new Kind(4 << 10, 8), new Kind(20 << 10, 3), new Kind(1200 << 10, 1));
 
+    /** Objects of the size that backup software writes. */
+    public static final UsualTraffic BACKUPS = new UsualTraffic(new Kind(1 << 20, 1), new Kind(3 << 20, 1));
+
     /** The additional time for the last round. */
     private static final Duration GRACE = Duration.ofSeconds(20);
 
@@ -39,7 +42,7 @@ public final class UsualTraffic {
         this.kinds = List.of(kinds);
     }
 
-    /** Sends rounds of all requests for the given time. Fails if one of them is refused as wrong. */
+    /** Sends rounds of all requests for the given time, and accepts any certificate. Fails if one of them is refused as wrong. */
     public void send(String url, String bucket, String accessKey, String secretKey, Duration duration)
             throws IOException {
         Endpoint endpoint = Endpoint.parse(url);
@@ -48,7 +51,7 @@ public final class UsualTraffic {
                 new BenchSettings.Credentials(accessKey, secretKey),
                 InstantSource.system().instant());
         List<Request> round = round(requests, bucket);
-        try (S3Connection connection = new S3Connection(endpoint, false, true)) {
+        try (S3Connection connection = new S3Connection(endpoint, true, true)) {
 
             long end = System.nanoTime() + duration.toNanos();
             long deadline = end + GRACE.toNanos();
