@@ -73,6 +73,7 @@
     <!-- That of the last release, whose members must open the files of a newer leader during a rolling upgrade. -->
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <conscrypt.version>2.9.0</conscrypt.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
 
     <!-- Libraries that others bring in an older version. HttpComponents stays in the lines that the AWS SDK is built with. -->
@@ -433,6 +434,11 @@
         <groupId>org.eclipse.angus</groupId>
         <artifactId>angus-mail</artifactId>
         <version>${angus-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.conscrypt</groupId>
+        <artifactId>conscrypt-openjdk-uber</artifactId>
+        <version>${conscrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

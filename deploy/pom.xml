@@ -126,9 +126,9 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeArtifactIds>rocksdbjni,netty-tcnative-boringssl-static,netty-transport-native-epoll,ratis-thirdparty-misc,zstd-jni</includeArtifactIds>
+              <includeArtifactIds>rocksdbjni,netty-tcnative-boringssl-static,netty-transport-native-epoll,ratis-thirdparty-misc,zstd-jni,conscrypt-openjdk-uber</includeArtifactIds>
               <!-- Zstandard's files have the same name for all processors, so only those for this one are taken. -->
-              <includes>librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so,librocksdbjni-osx-*.jnilib,META-INF/native/lib*.so,META-INF/native/lib*.jnilib,linux/${os.arch}/libzstd-jni-*.so,darwin/${os.arch}/libzstd-jni-*.dylib</includes>
+              <includes>librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so,librocksdbjni-osx-*.jnilib,META-INF/native/lib*.so,META-INF/native/lib*.jnilib,META-INF/native/libconscrypt*.dylib,linux/${os.arch}/libzstd-jni-*.so,darwin/${os.arch}/libzstd-jni-*.dylib</includes>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper />
               </fileMappers>

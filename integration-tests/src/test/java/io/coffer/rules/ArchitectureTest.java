@@ -115,6 +115,7 @@ final class ArchitectureTest {
                     "broker clients",
                     Set.of("org.apache.kafka..", "com.rabbitmq..", "io.nats..", "com.hivemq..", "io.reactivex..")),
             Map.entry("AWS SDK", Set.of("software.amazon.awssdk..", "org.apache.hc..")),
+            Map.entry("Conscrypt", Set.of("org.conscrypt..")),
             Map.entry("Zstandard", Set.of("com.github.luben.zstd..")),
             Map.entry("Caffeine", Set.of("com.github.benmanes.caffeine..")),
             Map.entry("picocli", Set.of("picocli..")),

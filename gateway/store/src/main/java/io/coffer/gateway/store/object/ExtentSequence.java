@@ -1,6 +1,7 @@
 package io.coffer.gateway.store.object;
 
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.wire.HeldBuffer;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealedLayout;
@@ -27,6 +28,7 @@ final class ExtentSequence implements AutoCloseable {
     private final long limit;
     private final @Nullable BodySealer sealer;
     private final List<Opened> extents = new ArrayList<>();
+    private final HeldBuffer work = new HeldBuffer(BodySealer.workBytes(Long.MAX_VALUE));
     private BodySealer.@Nullable Run run;
     private int settled;
 
@@ -81,7 +83,7 @@ final class ExtentSequence implements AutoCloseable {
 
     /** Begins an extent of {@code length} bytes that stand for {@code plainLength} of the client's. */
     void openCompressed(long length, long plainLength) throws RequestException, ChunkException {
-        run = sealer == null ? null : sealer.run(length);
+        run = sealer == null ? null : sealer.run(length, work.get());
         Seal seal = run == null ? Seal.NONE : run.seal();
         extents.add(new Opened(new PlacedExtent(placer, reader, policy, owner, withTags(length), seal), plainLength));
         room = length;
@@ -151,5 +153,6 @@ final class ExtentSequence implements AutoCloseable {
     @Override
     public void close() {
         extents.forEach(opened -> opened.extent().close());
+        work.close();
     }
 }

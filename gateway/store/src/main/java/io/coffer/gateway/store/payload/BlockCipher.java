@@ -33,10 +33,10 @@ final class BlockCipher {
         return new BlockCipher(key, Cipher.DECRYPT_MODE, run, length);
     }
 
-    /** Sealing: {@code length} bytes become as many and a tag. Opening: they and the tag become the bytes. */
-    void apply(CipherLease lease, int block, byte[] from, int length, byte[] into) throws GeneralSecurityException {
+    /** Sealing turns the remaining bytes into as many and a tag, and opening turns these back. The buffers may overlap, and both should be direct. */
+    void apply(CipherLease lease, int block, ByteBuffer from, ByteBuffer into) throws GeneralSecurityException {
 
         ByteBuffer.wrap(nonce).putInt(Integer.BYTES, block);
-        lease.begin(mode, key.secret(), nonce, runLength).doFinal(from, 0, length, into, 0);
+        lease.begin(mode, key.secret(), nonce, runLength).doFinal(from, into);
     }
 }

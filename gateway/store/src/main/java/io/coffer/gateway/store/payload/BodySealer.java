@@ -14,11 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Encrypts one body, run by run, with its own data key. Used by one thread. */
 public final class BodySealer {
-    /** The buffers of finished runs. They hold only ciphertext. */
-    private static final Spares<byte[]> BUFFERS = new Spares<>();
-
-    private static final byte[] NO_BUFFER = {};
-
     private final DataKey key;
     private final DataSeal.Wrapper wrapper;
     private final byte[] wrapped;
@@ -75,10 +70,20 @@ public final class BodySealer {
 
     /** Begins the body's next run, of {@code length} bytes, at least 1. */
     public Run run(long length) {
+        return run(length, ByteBuffer.allocate(workBytes(length)));
+    }
+
+    /** @param work {@link #workBytes} that belong to the run until it ends. In a direct buffer, blocks are sealed and sent without a copy */
+    public Run run(long length, ByteBuffer work) {
         if (runs > 0 && wrapper.equals(DataSeal.Wrapper.DERIVING)) {
             throw new IllegalStateException("a derived data key encrypts one run");
         }
-        return new Run(new DataSeal(wrapper, wrapped, runs++), length);
+        return new Run(new DataSeal(wrapper, wrapped, runs++), length, work);
+    }
+
+    /** The memory in which a run of this length seals its blocks. */
+    public static int workBytes(long length) {
+        return (int) Math.min(length, SealedLayout.BLOCK_BYTES) + SealedLayout.TAG_BYTES;
     }
 
     /** A run of the body. Give it all its bytes by {@link #next}, then ask for the {@link #tags}. */
@@ -87,20 +92,17 @@ public final class BodySealer {
         private final BlockCipher cipher;
         private final ByteBuffer tags;
 
-        /** The plaintext of a block, which is encrypted in place, and room for its tag. */
-        private byte[] buffer;
+        /** Collects the plaintext of a block that arrives in parts, and takes the sealed block with its tag. */
+        private final ByteBuffer work;
 
         private long left;
-        private int filled;
         private int block;
 
-        private Run(DataSeal seal, long length) {
+        private Run(DataSeal seal, long length, ByteBuffer work) {
             this.seal = seal.toSeal();
             this.cipher = BlockCipher.sealing(key, seal.run(), length);
             this.tags = ByteBuffer.allocate(Math.toIntExact(SealedLayout.tagBytes(length)));
-            int needed = (int) Math.min(length, SealedLayout.BLOCK_BYTES) + SealedLayout.TAG_BYTES;
-            byte[] spare = BUFFERS.take();
-            this.buffer = spare != null && spare.length >= needed ? spare : new byte[needed];
+            this.work = work.slice(0, workBytes(length));
             this.left = length;
         }
 
@@ -111,36 +113,37 @@ public final class BodySealer {
         /**
          * Takes bytes out of the buffer until a block is full, or the run.
          *
-         * @return the block, sealed, until the next call of this method or of {@link #tags}; null when the buffer ends before it
+         * @return the block, sealed, until the next call of this method; null when the buffer ends before it
          */
         public @Nullable ByteBuffer next(ByteBuffer data) {
             int size = (int) Math.min(left, SealedLayout.BLOCK_BYTES);
-            int take = Math.min(size - filled, data.remaining());
-            data.get(buffer, filled, take);
-            filled += take;
-            if (filled < size || size == 0) {
+            int take = Math.min(size - work.position(), data.remaining());
+            ByteBuffer plain = data.slice(data.position(), take);
+            data.position(data.position() + take);
+            if (take == 0) {
                 return null;
             }
+            if (take < size || !plain.isDirect() || !work.isDirect()) {
+                if (work.put(plain).position() < size) {
+                    return null;
+                }
+                plain = work.slice(0, size);
+            }
             try (CipherLease lease = CipherLease.take()) {
-                cipher.apply(lease, block, buffer, size, buffer);
+                cipher.apply(lease, block, plain, work.clear().duplicate());
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("sealing can't fail", e);
             }
-            tags.put(buffer, size, SealedLayout.TAG_BYTES);
+            tags.put(work.slice(size, SealedLayout.TAG_BYTES));
             block++;
-            filled = 0;
             left -= size;
-            return ByteBuffer.wrap(buffer, 0, size);
+            return work.slice(0, size);
         }
 
         /** Returns the authentication tags that follow the run's blocks, once all blocks are encrypted. */
         public ByteBuffer tags() {
             if (left != 0) {
                 throw new IllegalStateException(left + " bytes are missing");
-            }
-            if (buffer.length > 0) {
-                BUFFERS.giveBack(buffer);
-                buffer = NO_BUFFER;
             }
             return tags.flip();
         }

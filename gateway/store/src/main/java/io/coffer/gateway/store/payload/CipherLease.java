@@ -1,34 +1,40 @@
 package io.coffer.gateway.store.payload;
 
+import io.coffer.common.chunk.wire.HeldBuffer;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.seal.Hmacs;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.InvalidAlgorithmParameterException;
+import java.security.Provider;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.conscrypt.Conscrypt;
 
 /**
- * An AES-GCM cipher, an HMAC and the buffers for one block, which requests use in turn because making them costs more than a small object's encryption.
+ * An AES-GCM cipher, an HMAC and the buffer for one block, which requests use in turn because making them costs more than a small object's encryption.
  * A thread takes one for a computation, and closes it before it blocks.
  */
 final class CipherLease implements AutoCloseable {
     private static final String ALGORITHM = "AES/GCM/NoPadding";
     private static final int TAG_BITS = 8 * SealedLayout.TAG_BYTES;
 
-    /** Only as many are made as run at the same moment. Each has 128 KiB. */
+    /** Unlike the JDK's cipher, this one works on direct buffers without a copy, and is fast before the JVM has compiled anything. */
+    private static final Provider BORING_SSL = Conscrypt.newProvider();
+
+    /** Only as many are made as run at the same moment. */
     private static final Spares<CipherLease> IDLE = new Spares<>();
 
     private final Mac mac;
     private Cipher cipher;
-    private byte[] sealed = new byte[0];
-    private byte[] plain = new byte[0];
+    private final HeldBuffer block = new HeldBuffer(SealedLayout.BLOCK_BYTES + SealedLayout.TAG_BYTES);
 
     private CipherLease() throws GeneralSecurityException {
         mac = Mac.getInstance(Hmacs.SHA_256);
-        cipher = Cipher.getInstance(ALGORITHM);
+        cipher = Cipher.getInstance(ALGORITHM, BORING_SSL);
     }
 
     static CipherLease take() throws GeneralSecurityException {
@@ -44,7 +50,7 @@ final class CipherLease implements AutoCloseable {
         } catch (InvalidAlgorithmParameterException e) {
             // A cipher refuses its previous key and nonce. A derived data key does encrypt the same block again, to the
             // same bytes.
-            cipher = Cipher.getInstance(ALGORITHM);
+            cipher = Cipher.getInstance(ALGORITHM, BORING_SSL);
             cipher.init(mode, key, parameters);
         }
         cipher.updateAAD(associatedData);
@@ -56,24 +62,14 @@ final class CipherLease implements AutoCloseable {
         return mac.doFinal(text);
     }
 
-    /** A buffer for at least so many bytes of ciphertext and their tag. */
-    byte[] sealedBuffer(int length) {
-        if (sealed.length < length + SealedLayout.TAG_BYTES) {
-            sealed = new byte[length + SealedLayout.TAG_BYTES];
-        }
-        return sealed;
-    }
-
-    /** A buffer for at least so many bytes of plaintext. */
-    byte[] plainBuffer(int length) {
-        if (plain.length < length) {
-            plain = new byte[length];
-        }
-        return plain;
+    /** An empty direct buffer for one block and its tag. */
+    ByteBuffer block() {
+        return block.get().clear();
     }
 
     @Override
     public void close() {
+        block.close();
         IDLE.giveBack(this);
     }
 }

@@ -35,15 +35,20 @@ public final class RunOpener {
                 throw new IllegalArgumentException("a part of a block");
             }
             try (CipherLease lease = CipherLease.take()) {
-                byte[] sealed = lease.sealedBuffer(size);
-                byte[] plain = lease.plainBuffer(size);
-                from.get(at, sealed, 0, size);
-                tags.get(tag, sealed, size, SealedLayout.TAG_BYTES);
-                cipher.apply(lease, block, sealed, size + SealedLayout.TAG_BYTES, plain);
+                ByteBuffer sealed = lease.block()
+                        .put(from.slice(at, size))
+                        .put(tags.slice(tag, SealedLayout.TAG_BYTES))
+                        .flip();
                 int first = Math.max(at, into.position());
-                int last = Math.min(at + size, into.limit());
-                if (first < last) {
-                    into.put(first, plain, first - at, last - first);
+                int wanted = Math.min(at + size, into.limit()) - first;
+                if (wanted == size && into.isDirect()) {
+                    cipher.apply(lease, block, sealed, into.slice(at, size));
+                } else {
+                    ByteBuffer plain = sealed.slice(0, size);
+                    cipher.apply(lease, block, sealed, plain);
+                    if (wanted > 0) {
+                        into.put(first, plain, first - at, wanted);
+                    }
                 }
             }
             at += size;

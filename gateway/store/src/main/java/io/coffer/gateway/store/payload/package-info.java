@@ -1,4 +1,8 @@
-/** Body streams: aws-chunked framing, digests and encryption. */
+/**
+ * Body streams: aws-chunked framing, digests and encryption.
+ *
+ * <p>May use: Conscrypt.
+ */
 @NullMarked
 package io.coffer.gateway.store.payload;
 
