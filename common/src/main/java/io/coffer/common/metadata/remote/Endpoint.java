@@ -6,6 +6,7 @@ import io.coffer.common.time.Ticker;
 import io.coffer.proto.rpc.MetadataGrpc;
 import io.coffer.proto.rpc.MetadataMessages.PingReply;
 import io.coffer.proto.rpc.MetadataMessages.PingRequest;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
@@ -24,6 +25,8 @@ import org.slf4j.LoggerFactory;
 final class Endpoint {
     private static final Logger LOG = LoggerFactory.getLogger(Endpoint.class);
 
+    private static final String NO_ANSWER = "it doesn't answer";
+
     private final String address;
     private final Connector connector;
     private final Ticker ticker;
@@ -40,9 +43,10 @@ final class Endpoint {
 
     private long usableFromNanos;
 
-    /** A channel, until it fails. */
+    /** The use of a channel, until that fails or falls silent. */
     static final class Connection {
         private final ManagedChannel channel;
+        private final CallGroup calls;
         private final MetadataGrpc.MetadataStub stub;
         private final Ticker ticker;
         private final GroupTime time;
@@ -57,7 +61,8 @@ final class Endpoint {
 
         private Connection(ManagedChannel channel, Ticker ticker, GroupTime time) {
             this.channel = channel;
-            this.stub = MetadataGrpc.newStub(channel);
+            this.calls = new CallGroup(channel);
+            this.stub = MetadataGrpc.newStub(calls);
             this.ticker = ticker;
             this.time = time;
         }
@@ -82,8 +87,8 @@ final class Endpoint {
         }
 
         /** For other services of the same server. */
-        ManagedChannel channel() {
-            return channel;
+        Channel channel() {
+            return calls;
         }
     }
 
@@ -225,6 +230,11 @@ final class Endpoint {
             return;
         }
         connection = null;
+        noteFailure(why);
+        broken.channel.shutdownNow();
+    }
+
+    private void noteFailure(String why) {
         long backoff = Math.min(
                 MetadataClientLimits.LONGEST_BACKOFF.toNanos(),
                 MetadataClientLimits.FIRST_BACKOFF.toNanos() << Math.min(failures, Byte.SIZE));
@@ -232,7 +242,17 @@ final class Endpoint {
             LOG.info("metaserver {} can't be reached: {}", address, why);
         }
         usableFromNanos = ticker.nanos() + backoff;
-        broken.channel.shutdownNow();
+    }
+
+    /**
+     * Sends the calls of a silent connection elsewhere, but keeps its channel for the next ping. A server that is merely busy would otherwise get the
+     * handshakes of all its clients on top.
+     */
+    private void abandon(Connection silent) {
+        suspect = true;
+        connection = new Connection(silent.channel, ticker, time);
+        noteFailure(NO_ANSWER);
+        silent.calls.fail(NO_ANSWER);
     }
 
     /** Looks for calls whose time is up, and asks a silent server whether it is alive. It repeats while answers are owed or the server is suspect. */
@@ -301,8 +321,11 @@ final class Endpoint {
                     // Other answers have come meanwhile, so the server or this process is merely busy.
                     return;
                 }
-                suspect |= pinged == connection;
-                drop(pinged, "it doesn't answer");
+                if (pinged == connection && !suspect) {
+                    abandon(pinged);
+                } else {
+                    drop(pinged, NO_ANSWER);
+                }
                 reminder.within(MetadataClientLimits.TICK);
             } finally {
                 lock.unlock();

@@ -13,7 +13,7 @@ final class MetadataClientLimits {
      */
     static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The same for a new connection to a silent server, on which no call waits. A busy server would otherwise never finish a handshake. */
+    /** The same for the further pings of a silent server, for which no call waits. Each that fails is followed by a new connection. */
     static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(4);
 
     /** How often a connection that owes an answer is checked for silence. */

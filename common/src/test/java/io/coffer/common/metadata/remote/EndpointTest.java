@@ -1,11 +1,16 @@
 package io.coffer.common.metadata.remote;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.time.Ticker;
 import io.coffer.proto.rpc.MetadataGrpc;
+import io.coffer.proto.rpc.MetadataMessages.Answer;
+import io.coffer.proto.rpc.MetadataMessages.HeartbeatRequest;
 import io.coffer.proto.rpc.MetadataMessages.PingReply;
 import io.coffer.proto.rpc.MetadataMessages.PingRequest;
+import io.grpc.Channel;
 import io.grpc.Server;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -13,12 +18,17 @@ import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class EndpointTest {
     private static final class SlowServer extends MetadataGrpc.MetadataImplBase {
+        @Override
+        public void heartbeat(HeartbeatRequest request, StreamObserver<Answer> neverAnswered) {}
+
         @Override
         public void ping(PingRequest request, StreamObserver<PingReply> reply) {
             long delay = MetadataClientLimits.PING_TIMEOUT.toMillis() * 3 / 2;
@@ -30,20 +40,27 @@ final class EndpointTest {
     }
 
     @Test
-    void aServerThatWasTooSlowGetsMoreTimeToReconnect() throws Exception {
+    void aSlowServerLosesItsCallsButKeepsItsConnection() throws Exception {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new SlowServer())
                 .build()
                 .start();
+        AtomicInteger channels = new AtomicInteger();
         Endpoint endpoint = new Endpoint(
                 "127.0.0.1:" + server.getPort(),
-                address -> NettyChannelBuilder.forTarget(address).usePlaintext(),
+                address -> {
+                    channels.incrementAndGet();
+                    return NettyChannelBuilder.forTarget(address).usePlaintext();
+                },
                 Ticker.SYSTEM,
                 new GroupTime());
         try {
-            endpoint.begin();
+            Channel channel = Objects.requireNonNull(endpoint.begin()).channel();
+            assertThatThrownBy(() -> MetadataGrpc.newBlockingStub(channel).heartbeat(HeartbeatRequest.getDefaultInstance()))
+                    .hasMessage("UNAVAILABLE: it doesn't answer");
             awaitUsable(endpoint, false);
             awaitUsable(endpoint, true);
+            assertThat(channels).hasValue(1);
         } finally {
             endpoint.close();
             server.shutdownNow();
