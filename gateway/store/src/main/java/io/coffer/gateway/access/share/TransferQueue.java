@@ -37,6 +37,9 @@ public final class TransferQueue implements Measured {
     /** Longer than the SDKs wait for an answer. A refusal would only cost them their place in the queue. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+    /** A waiting download is silent for 20 seconds at most. The SDK for Java gives up after 30. */
+    private static final int SILENCES_PER_PATIENCE = 6;
+
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     // The ranks among the transfers of one customer. A client that repeats its request has waited already, and has few
@@ -80,7 +83,7 @@ public final class TransferQueue implements Measured {
      */
     public record Arrival(Party party, long bytes, boolean isDownload, boolean isRepeated) {}
 
-    /** Waits for the first turn of a transfer. SlowDown if it does not come in time. */
+    /** Waits for the first turn of a transfer. An upload or a copy gets SlowDown if it does not come in time. */
     public Transfer enter(Arrival arrival) throws RequestException {
         return new Transfer(arrival);
     }
@@ -105,21 +108,27 @@ public final class TransferQueue implements Measured {
     public final class Transfer {
         private final Duration queuedTime;
         private final int firstRank;
+        private final boolean isDownload;
         private volatile Turns.Turn turn;
         private volatile long sinceNanos;
         private boolean paused;
 
-        /** Whether it has moved bytes. An upload uses its first turn only to ask for the body, so its time counts from the second. */
+        /** Whether it has moved bytes in a turn. An upload uses its first turn only to ask for the body, so its time counts from the second. */
         private boolean underWay;
 
         private Transfer(Arrival arrival) throws RequestException {
             boolean isLong = arrival.bytes() < 0 || arrival.bytes() > ChunkDescriptor.MAX_WRITTEN_LENGTH;
             this.queuedTime = isLong ? QUEUED_TIME_IF_LONG : QUEUED_TIME;
             this.firstRank = arrival.isRepeated() ? REPEATED : NEW;
-            this.turn = turns.join(arrival.party(), firstRank).await();
-            this.sinceNanos = ticker.nanos();
-            this.underWay = arrival.isDownload();
-            work();
+            this.isDownload = arrival.isDownload();
+            this.turn = turns.join(arrival.party(), firstRank);
+            if (isDownload) {
+                awaitTurnOrSendPiece();
+            } else {
+                turn.await();
+                sinceNanos = ticker.nanos();
+                work();
+            }
         }
 
         private void work() {
@@ -154,17 +163,33 @@ public final class TransferQueue implements Measured {
         }
 
         private void awaitTurn() {
-            try {
-                Turns.Turn next = turn.again(underWay ? UNDER_WAY : firstRank);
-                if (!underWay) {
-                    sinceNanos = ticker.nanos();
-                }
-                turn = next;
-                work();
-            } catch (RequestException waitedTooLong) {
-                // It is overdue by now, and goes on without turns.
+            turn = turn.again(underWay ? UNDER_WAY : firstRank);
+            if (isDownload) {
+                awaitTurnOrSendPiece();
+                return;
             }
+            if (turn.awaitOrLeave(patience)) {
+                begin();
+            }
+            // Without the turn it is overdue by now, and goes on without any.
             underWay = true;
+        }
+
+        /** A download that gets no turn sends one piece all the same, so that its client does not time out. */
+        private void awaitTurnOrSendPiece() {
+            if (turn.awaitOrLeave(patience.dividedBy(SILENCES_PER_PATIENCE))) {
+                begin();
+            } else {
+                paused = false;
+            }
+        }
+
+        private void begin() {
+            if (!underWay) {
+                sinceNanos = ticker.nanos();
+                underWay = true;
+            }
+            work();
         }
     }
 }

@@ -108,18 +108,14 @@ public final class Turns implements Measured {
             this.arrival = arrival;
         }
 
-        /** Waits for a further turn after this one was closed, ahead of the party's calls of the same rank that came later. SlowDown if the call is refused. */
-        Turn again(int newRank) throws RequestException {
-            return join(party, newRank, arrival).await();
+        /** Asks for a further turn after this one has ended, ahead of the party's calls of the same rank that came later. */
+        Turn again(int newRank) {
+            return join(party, newRank, arrival);
         }
 
         /** Waits for the place. SlowDown if the call is refused. */
         Turn await() throws RequestException {
-            try {
-                boolean _ = decided.await(limits.patience().toNanos(), TimeUnit.NANOSECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            awaitDecision(limits.patience());
             synchronized (Turns.this) {
                 if (state == State.RUNNING) {
                     return this;
@@ -129,6 +125,25 @@ public final class Turns implements Measured {
                 }
             }
             throw new RequestException(RequestError.SLOW_DOWN).because("too many " + work + " are waiting");
+        }
+
+        /** Returns whether the call has got its place in time. Otherwise it leaves the queue, which counts as no refusal. */
+        boolean awaitOrLeave(Duration time) {
+            awaitDecision(time);
+            synchronized (Turns.this) {
+                if (state == State.WAITING) {
+                    remove(this);
+                }
+                return state == State.RUNNING;
+            }
+        }
+
+        private void awaitDecision(Duration time) {
+            try {
+                boolean _ = decided.await(time.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
 
         boolean isRunning() {
@@ -231,11 +246,15 @@ public final class Turns implements Measured {
     }
 
     private void refuse(Turn turn) {
+        remove(turn);
+        refused.increment();
+    }
+
+    private void remove(Turn turn) {
         turn.line.queue.remove(turn);
         turn.line.count(0, -1);
         turn.state = State.ENDED;
         turn.decided.countDown();
-        refused.increment();
     }
 
     private synchronized int running() {

@@ -154,6 +154,23 @@ class TransferQueueTest {
     }
 
     @Test
+    void aWaitingDownloadSendsSinglePiecesAndStaysInTheQueue() throws Exception {
+        TransferQueue impatient = new TransferQueue(1, Duration.ZERO, nanos::get);
+        Transfer running = impatient.enter(ONE);
+
+        Transfer download = impatient.enter(new Arrival(ONE.party(), ONE.bytes(), true, false));
+        assertThat(download.isWorking()).isTrue();
+        download.pause();
+        running.pause();
+        letQueuedTimePass();
+        download.resume();
+
+        assertThat(impatient.metrics().value("coffer.admission.running")).as("it still takes turns").isOne();
+        assertThat(impatient.metrics().value("coffer.admission.refused")).isZero();
+        download.pause();
+    }
+
+    @Test
     void onlyATransferThatHasNotBegunIsRefused() throws Exception {
         TransferQueue impatient = new TransferQueue(1, Duration.ZERO, nanos::get);
         Transfer begun = impatient.enter(ONE);
