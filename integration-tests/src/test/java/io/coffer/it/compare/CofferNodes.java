@@ -1,5 +1,6 @@
 package io.coffer.it.compare;
 
+import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.it.AdminInterface;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -12,9 +13,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** The program of a checkout: {@code coffer server} on one host, or {@code coffer node} on each of several. */
 record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
+    static final int ADMIN_PORT = 9001;
+    static final Map<String, String> ROOT_KEY = Map.of(
+            "COFFER_ROOT_ACCESS_KEY", StoreProcess.ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", StoreProcess.SECRET_KEY);
+
     private static final List<Integer> METASERVERS = List.of(1, 2, 3);
 
     /** The system group and three bucket groups. */
@@ -35,26 +41,63 @@ record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
                 + (testbed.hosts().size() == 1
                         ? ", with one directory"
                         : ", as four nodes with `ec-2+2` and TLS between them"
-                                + (trustsNetwork ? " except for the bodies on lanes" : ""));
+                                + (trustsNetwork ? " except for the bodies on lanes" : "")
+                                + (tls ? ", and with the backup on the data disks" : ""));
     }
 
     private String program() {
         return checkout.resolve("coffer").toString();
     }
 
-    @Override
-    public void start(Turn turn) throws IOException {
-        List<Integer> hosts = turn.testbed.hosts();
-        Map<String, String> variables = new HashMap<>(Map.of(
-                "COFFER_ROOT_ACCESS_KEY", StoreProcess.ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", StoreProcess.SECRET_KEY));
+    private static Map<String, String> variables(Turn turn) {
+        Map<String, String> variables = new HashMap<>(ROOT_KEY);
         if (turn.tls()) {
             variables.put("COFFER_TLS_ENABLED", "true");
             variables.put("COFFER_TLS_CERTIFICATE", turn.testbed.certificate().toString());
             variables.put("COFFER_TLS_KEY", turn.testbed.key().toString());
         }
+        return variables;
+    }
+
+    /** Adds the variables that only the first node has. */
+    private static Map<String, String> ofFirst(Turn turn, Map<String, String> ofAll) {
+        Map<String, String> variables = new HashMap<>(ofAll);
+        if (turn.opensPorts) {
+            variables.put("COFFER_SFTP_ADDRESS", turn.testbed.address(1) + ":" + SFTP_PORT);
+            variables.put("COFFER_SWIFT_ADDRESS", turn.testbed.address(1) + ":" + SWIFT_PORT);
+        }
+        return variables;
+    }
+
+    /** A single node keeps a share of its key in the directory of {@code XDG_STATE_HOME}. */
+    private List<String> server(Path directory, String address) {
+        return List.of(
+                "env",
+                "XDG_STATE_HOME=" + directory + "/state",
+                program(),
+                "server",
+                directory + "/data",
+                "--s3=" + address + ":" + S3_PORT,
+                "--admin=" + address + ":" + ADMIN_PORT);
+    }
+
+    @Override
+    public void startRemote(Turn turn) throws IOException {
+        Path directory = Files.createDirectories(turn.home().resolve("remote"));
+        turn.launchBeside(variables(turn), server(directory, turn.testbed.ownAddress()), directory.resolve("log"));
+    }
+
+    @Override
+    public Operator operator(Turn turn) throws IOException {
+        return CofferOperator.connect(turn, program());
+    }
+
+    @Override
+    public void start(Turn turn) throws IOException {
+        List<Integer> hosts = turn.testbed.hosts();
+        Map<String, String> variables = variables(turn);
         if (hosts.size() == 1) {
-            String address = turn.endpoint(1).getAuthority();
-            turn.launch(variables, List.of(program(), "server", turn.home() + "/data", "--s3", address));
+            turn.launch(ofFirst(turn, variables), server(turn.home(), turn.testbed.address(1)));
         } else {
             if (trustsNetwork) {
                 variables.put(
@@ -63,7 +106,9 @@ record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
             }
             for (int host : hosts) {
                 configure(turn, host);
-                turn.launch(variables, List.of(program(), "node", "--config", turn.home() + "/config.yaml"));
+                turn.launch(
+                        host == 1 ? ofFirst(turn, variables) : variables,
+                        List.of(program(), "node", "--config", turn.home() + "/config.yaml"));
                 awaitLine(turn, 1, "started metaserver");
             }
         }
@@ -72,7 +117,7 @@ record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
         }
     }
 
-    private static void awaitLine(Turn turn, int host, String beginning) throws IOException {
+    static void awaitLine(Turn turn, int host, String beginning) throws IOException {
         turn.await(
                 "node " + host + " prints " + beginning,
                 () -> turn.log(host).lines().anyMatch(line -> line.startsWith(beginning)));
@@ -84,6 +129,7 @@ record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
                 roles: [%4$sgateway, dataserver]
                 disks: ["%2$s/disk"]
                 s3: {address: "%3$s:%5$d"}
+                admin: {address: "%3$s:%7$d"}
                 chunks: {address: "%3$s:9200"}
                 node:
                   name: node-%1$d
@@ -98,7 +144,8 @@ record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
                         S3_PORT,
                         METASERVERS.stream()
                                 .map(other -> '"' + turn.testbed.address(other) + ":9100\"")
-                                .collect(Collectors.joining(", ")));
+                                .collect(Collectors.joining(", ")),
+                        ADMIN_PORT);
         if (host == 1) {
             text += "initialize: true\nfounding: {protection: ec-2+2}\n";
         } else {
@@ -122,7 +169,7 @@ record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
     }
 
     @Override
-    public void awaitRedundancy(Turn turn) throws IOException {
+    public void awaitRedundancy(Turn turn) throws Exception {
         if (turn.testbed.hosts().size() == 1) {
             return;
         }
@@ -138,6 +185,18 @@ record CofferNodes(Path checkout, boolean trustsNetwork) implements Product {
                 }
             });
         }
+        if (turn.tls()) {
+            awaitBackup(turn);
+        }
+    }
+
+    /** {@code coffer setup} ends by asking for the recovery key, which switches the backup on. */
+    private static void awaitBackup(Turn turn) throws Exception {
+        AdminClient admin = CofferOperator.of(turn).admin();
+        JsonNode _ = turn.once("recovery key", JsonNode.class, () -> admin.post(Map.of(), "recovery-key"));
+        turn.await(
+                "the backup on the data disks is current",
+                () -> admin.get("status").at("/diskBackup/state").asString().equals("CURRENT"));
     }
 
     @Override

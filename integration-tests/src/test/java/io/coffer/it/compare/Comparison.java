@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "integration-tests/compare",
         description = {
             "Compare Coffer with MinIO, and print the result as Markdown.",
-            "It needs Linux and root. With the defaults it takes over an hour, and 35 GB in /var/tmp or $TMPDIR.",
+            "It needs Linux and root. With the defaults it takes some hours, and 60 GB in /var/tmp or $TMPDIR.",
             "docs/internals/compare.md explains the rows, and has a shorter run."
         },
         sortOptions = false,
@@ -31,9 +31,9 @@ import picocli.CommandLine.Option;
         usageHelpWidth = 120)
 public final class Comparison implements Callable<Integer> {
     private static final String CLUSTER_ROWS = "idle,first,get-4k-32,get-1m-32,get-16m-32,"
-            + "put-4k-1,put-4k-32,put-1m-1,put-1m-32,put-16m-1,restic,rclone,aws,veeam";
+            + "put-4k-1,put-4k-32,put-1m-1,put-1m-32,put-16m-1,restic,rclone,aws,veeam,memory,features,restart";
     private static final String SINGLE_ROWS = "idle,first,get-4k-1,get-4k-32,get-1m-32,get-16m-1,get-16m-32,"
-            + "put-4k-1,put-4k-32,put-1m-1,put-1m-32,put-16m-1,list,delete-1,delete-32";
+            + "put-4k-1,put-4k-32,put-1m-1,put-1m-32,put-16m-1,list,delete-1,delete-32,memory,features,restart";
 
     @Option(names = "--single", description = "Compare single nodes with one directory instead of clusters.")
     private boolean single;
@@ -43,9 +43,9 @@ public final class Comparison implements Callable<Integer> {
             showDefaultValue = CommandLine.Help.Visibility.NEVER,
             paramLabel = "LIST",
             description =
-                    "The columns: coffer-trusted, minio, coffer-tls, minio-tls, coffer, or the path of another built checkout of"
-                            + " Coffer. By default the first four, or coffer,minio with --single.")
-    private Optional<String> stores = Optional.empty();
+                    "The columns: coffer-tls, minio-tls, coffer-trusted, minio, coffer, or the path of another built checkout of"
+                            + " Coffer. By default the first two, which are the stores as installed.")
+    private String stores = "coffer-tls,minio-tls";
 
     @Option(
             names = "--rows",
@@ -53,6 +53,7 @@ public final class Comparison implements Callable<Integer> {
             paramLabel = "LIST",
             description = {
                 "The rows, in their order. Those of get, put and delete take any size and number of connections.",
+                "'features' stands for all rows of features. NAME:small or NAME:large takes one input of a feature.",
                 "Default for clusters: " + CLUSTER_ROWS,
                 "Default with --single: " + SINGLE_ROWS
             })
@@ -72,6 +73,9 @@ public final class Comparison implements Callable<Integer> {
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Unmeasured load after each start of Coffer.")
     private int warmUp = 120;
+
+    @Option(names = "--rehearsals", paramLabel = "N", description = "Unmeasured passes before each row of a feature.")
+    private int rehearsals = 2;
 
     @Option(names = "--scale", paramLabel = "FACTOR", description = "Multiplies the amounts of data.")
     private double scale = 1;
@@ -96,13 +100,13 @@ public final class Comparison implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (rounds < 1 || window < 1 || !(scale > 0) || warmUp < 0 || delay < 0) {
+        if (rounds < 1 || window < 1 || !(scale > 0) || warmUp < 0 || rehearsals < 0 || delay < 0) {
             throw new IllegalArgumentException(
-                    "--rounds, --window and --scale must be positive, and --warm-up and --delay not negative");
+                    "--rounds, --window and --scale must be positive, and --warm-up, --rehearsals and --delay not negative");
         }
         List<String> names = words(rows.orElse(single ? SINGLE_ROWS : CLUSTER_ROWS));
-        List<String> columns =
-                words(stores.orElse(single ? "coffer,minio" : "coffer-trusted,minio,coffer-tls,minio-tls"));
+        List<String> columns = words(stores);
+        boolean opensPorts = names.stream().anyMatch(ProtocolRows::needsPorts);
         List<Row> loads = loads(names);
         words(first).forEach(BenchRows::inNewStore);
         List<Product> products = new ArrayList<>();
@@ -117,8 +121,9 @@ public final class Comparison implements Callable<Integer> {
                 for (String column : order) {
                     System.err.printf("== round %d of %d: %s%n", round, rounds, column);
                     Product product = products.get(columns.indexOf(column));
-                    try (Turn turn = new Turn(testbed, table, column, Duration.ofSeconds(window), scale)) {
-                        take(turn, product, names, loads);
+                    try (Turn turn =
+                            new Turn(testbed, table, column, product, Duration.ofSeconds(window), scale, opensPorts)) {
+                        take(turn, names, loads);
                     }
                 }
                 Collections.rotate(order, -1);
@@ -131,7 +136,7 @@ public final class Comparison implements Callable<Integer> {
         return List.of(list.split(",")).stream().distinct().toList();
     }
 
-    private static List<Row> loads(List<String> names) throws IOException {
+    private List<Row> loads(List<String> names) throws IOException {
         List<Row> loads = new ArrayList<>();
         for (String name : names) {
             switch (name) {
@@ -140,7 +145,12 @@ public final class Comparison implements Callable<Integer> {
                 case "rclone" -> loads.add(StockClients.rclone());
                 case "aws" -> loads.add(StockClients.aws());
                 case "veeam" -> loads.add(VeeamPattern::measure);
-                default -> loads.add(BenchRows.named(name));
+                case "memory" -> loads.add(turn -> turn.measureMemory("load"));
+                case "restart" -> loads.add(Turn::measureRestart);
+                default -> {
+                    List<Row> features = Feature.rows(name, rehearsals);
+                    loads.addAll(features.isEmpty() ? List.of(BenchRows.named(name)) : features);
+                }
             }
         }
         return loads;
@@ -160,8 +170,8 @@ public final class Comparison implements Callable<Integer> {
         return new CofferNodes(Path.of(name).toAbsolutePath(), false);
     }
 
-    private void take(Turn turn, Product product, List<String> names, List<Row> loads) throws IOException {
-        if (!turn.attempt(_ -> turn.start(product))) {
+    private void take(Turn turn, List<String> names, List<Row> loads) throws IOException {
+        if (!turn.attempt(Turn::start)) {
             return;
         }
         if (names.contains("idle")) {
@@ -172,7 +182,7 @@ public final class Comparison implements Callable<Integer> {
                 turn.attempt(BenchRows.inNewStore(row));
             }
         }
-        if (product.needsWarmUp() && warmUp > 0 && !loads.isEmpty()) {
+        if (turn.product.needsWarmUp() && warmUp > 0 && !loads.isEmpty()) {
             turn.attempt(BenchRows.warmUp(Duration.ofSeconds(warmUp)));
         }
         for (Row row : loads) {
@@ -187,6 +197,8 @@ public final class Comparison implements Callable<Integer> {
                         .formatted(rounds));
         table.note("Timed rows last %d s, and the scale is %s. Coffer first gets %d s of unmeasured load."
                 .formatted(window, scale, warmUp));
+        table.note("The row of a feature follows %d unmeasured passes. A ratio divides the first store by the second."
+                .formatted(rehearsals));
         table.note("All servers and clients share %d cores and one file system. Clients talk to the first node."
                 .formatted(Runtime.getRuntime().availableProcessors()));
         table.note(testbed.describe());

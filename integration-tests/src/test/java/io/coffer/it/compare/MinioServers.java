@@ -7,7 +7,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -24,7 +27,10 @@ final class MinioServers implements Product {
             "MINIO_UPDATE", "off",
             "MINIO_BROWSER", "off");
 
+    private final byte[] masterKey = new byte[32];
+
     MinioServers() throws IOException {
+        new SecureRandom().nextBytes(masterKey);
         Testbed.require("minio", "conda-forge's minio-server, or micromamba, with which this command installs it");
     }
 
@@ -33,25 +39,64 @@ final class MinioServers implements Product {
         return testbed.run(Map.of(), "minio --version").lines().findFirst().orElseThrow()
                 + (testbed.hosts().size() == 1
                         ? ", with one directory"
-                        : ", as four servers with EC:2 and " + (tls ? "" : "no ") + "TLS between them");
+                        : ", as four servers with EC:2 and " + (tls ? "" : "no ") + "TLS between them")
+                + (tls ? ", and with automatic encryption at rest" : "");
     }
 
     @Override
     public void start(Turn turn) throws Exception {
         List<Integer> hosts = turn.testbed.hosts();
-        List<String> command = new ArrayList<>(List.of(
-                "minio", "server", "--quiet", "--address=:" + S3_PORT, "--certs-dir=" + turn.home() + "/certs"));
         String drive = turn.home() + "/data";
-        hosts.forEach(host -> command.add(hosts.size() == 1 ? drive : turn.endpoint(host) + drive));
         for (int host : hosts) {
-            if (turn.tls()) {
-                Path authorities = Files.createDirectories(turn.directory(host).resolve("certs/CAs"));
-                Files.copy(turn.testbed.certificate(), authorities.resolve("hosts.crt"));
-                Files.copy(turn.testbed.certificate(), authorities.resolveSibling("public.crt"));
-                Files.copy(turn.testbed.key(), authorities.resolveSibling("private.key"));
+            List<String> command = command(turn, turn.directory(host), turn.home());
+            if (host == 1 && turn.opensPorts) {
+                command.addAll(List.of("--sftp=address=:" + SFTP_PORT, "--sftp=ssh-private-key=" + turn.testbed.key()));
             }
-            turn.launch(VARIABLES, command);
+            hosts.forEach(other -> command.add(hosts.size() == 1 ? drive : turn.endpoint(other) + drive));
+            turn.launch(variables(turn), command);
         }
+        awaitHealth(turn, hosts);
+    }
+
+    @Override
+    public void startRemote(Turn turn) throws IOException {
+        Path directory = Files.createDirectories(turn.home().resolve("remote"));
+        List<String> command = command(turn, directory, directory);
+        command.add(directory + "/data");
+        turn.launchBeside(variables(turn), command, directory.resolve("log"));
+    }
+
+    @Override
+    public Operator operator(Turn turn) throws IOException, InterruptedException {
+        return MinioOperator.connect(turn);
+    }
+
+    private Map<String, String> variables(Turn turn) {
+        Map<String, String> variables = new HashMap<>(VARIABLES);
+        if (turn.tls()) {
+            variables.put("MINIO_KMS_SECRET_KEY", "compare:" + Base64.getEncoder().encodeToString(masterKey));
+            variables.put("MINIO_KMS_AUTO_ENCRYPTION", "on");
+        }
+        return variables;
+    }
+
+    /**
+     * Writes a server's certificates, and returns its command without the drives.
+     *
+     * @param seenAs the path under which the server sees its directory
+     */
+    private static List<String> command(Turn turn, Path directory, Path seenAs) throws IOException {
+        if (turn.tls()) {
+            Path authorities = Files.createDirectories(directory.resolve("certs/CAs"));
+            Files.copy(turn.testbed.certificate(), authorities.resolve("hosts.crt"));
+            Files.copy(turn.testbed.certificate(), authorities.resolveSibling("public.crt"));
+            Files.copy(turn.testbed.key(), authorities.resolveSibling("private.key"));
+        }
+        return new ArrayList<>(
+                List.of("minio", "server", "--quiet", "--address=:" + S3_PORT, "--certs-dir=" + seenAs + "/certs"));
+    }
+
+    static void awaitHealth(Turn turn, List<Integer> hosts) throws Exception {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, turn.trust(), null);
         try (HttpClient http = HttpClient.newBuilder()

@@ -2,15 +2,12 @@ package io.coffer.it.compare;
 
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SplittableRandom;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** The rows of real clients with their default settings. Their files are random, and the same in every turn. */
+/** The rows of real clients with their default settings. */
 final class StockClients {
     private static final int MIB = 1 << 20;
 
@@ -22,7 +19,7 @@ final class StockClients {
             int files = turn.scaled(256);
             int mebibytes = 4 * files;
             turn.begin("restic backup of %,d MiB, MiB".formatted(mebibytes));
-            Path source = files(turn, "restic", files, 4L * MIB);
+            Path source = RandomFiles.directory(turn.testbed, "restic", files, 4L * MIB);
             Path restored = turn.home().resolve("restored");
             Map<String, String> variables = variables(turn);
             variables.put("RESTIC_REPOSITORY", "s3:" + turn.endpoint(1) + "/" + newBucket(turn));
@@ -47,7 +44,7 @@ final class StockClients {
         return turn -> {
             int files = turn.scaled(20_000);
             turn.begin("rclone copy of %,d files of 4 KiB, files".formatted(files));
-            Path source = files(turn, "rclone", files, 4 << 10);
+            Path source = RandomFiles.directory(turn.testbed, "rclone", files, 4 << 10);
             String target = ":s3:" + newBucket(turn);
             Map<String, String> variables = variables(turn);
             variables.put("RCLONE_S3_ENDPOINT", turn.endpoint(1).toString());
@@ -64,7 +61,7 @@ final class StockClients {
         return turn -> {
             int mebibytes = turn.scaled(4096);
             turn.begin("aws s3 cp of %,d MiB, upload, MiB".formatted(mebibytes));
-            Path source = files(turn, "aws", 1, (long) mebibytes * MIB).resolve("0/0");
+            Path source = RandomFiles.directory(turn.testbed, "aws", 1, (long) mebibytes * MIB).resolve("0/0");
             String target = "s3://" + newBucket(turn) + "/large";
             Map<String, String> variables = variables(turn);
             variables.put("AWS_CA_BUNDLE", turn.testbed.certificate().toString());
@@ -100,26 +97,5 @@ final class StockClients {
             s3.createBucket(create -> create.bucket(bucket));
         }
         return bucket;
-    }
-
-    /** A directory of files in folders of a hundred, which is written at its first use. */
-    private static Path files(Turn turn, String name, int count, long bytes) throws IOException {
-        Path directory = turn.testbed.work().resolve(name);
-        if (Files.exists(directory)) {
-            return directory;
-        }
-        Path unfinished = directory.resolveSibling(name + ".new");
-        SplittableRandom random = new SplittableRandom(name.hashCode());
-        byte[] block = new byte[(int) Math.min(bytes, MIB)];
-        for (int i = 0; i < count; i++) {
-            Path folder = Files.createDirectories(unfinished.resolve(Integer.toString(i / 100)));
-            try (OutputStream file = Files.newOutputStream(folder.resolve(Integer.toString(i)))) {
-                for (long written = 0; written < bytes; written += block.length) {
-                    random.nextBytes(block);
-                    file.write(block);
-                }
-            }
-        }
-        return Files.move(unfinished, directory);
     }
 }

@@ -28,11 +28,13 @@ final class Table {
     private final Map<Part, Map<String, Map<String, List<Double>>>> parts = new EnumMap<>(Part.class);
 
     private final Set<List<String>> failed = new HashSet<>();
+    private final Set<List<String>> skipped = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
 
     enum Part {
         RATES("Rate, in units a second"),
         PROCESSOR_TIME("Processor time of all servers, in ms for each unit"),
+        SHARES("Rate, divided by that of plain S3 on the same store"),
         RESOURCES("All servers together");
 
         private final String heading;
@@ -55,19 +57,36 @@ final class Table {
     void add(Part part, String line, String column, double value) throws IOException {
         cells(part, line).computeIfAbsent(column, _ -> new ArrayList<>()).add(value);
         System.err.println(line + ": " + number(value) + (part == Part.RATES ? "/s" : "")
-                + (part == Part.PROCESSOR_TIME ? " ms each" : ""));
+                + (part == Part.PROCESSOR_TIME ? " ms each" : "")
+                + (part == Part.SHARES ? " of plain S3" : ""));
         write();
     }
 
     /** One failed round voids the cell. */
     void fail(String line, String column, String reason) throws IOException {
-        if (parts.values().stream().noneMatch(lines -> lines.containsKey(line))) {
-            cells(Part.RATES, line);
-        }
+        addLine(line);
         failed.add(List.of(line, column));
         note("**`%s` has failed** in \"%s\": %s".formatted(column, line, reason));
         System.err.println(notes.getLast());
         write();
+    }
+
+    /** Each reason is noted once. */
+    void skip(String line, String column, String reason) throws IOException {
+        addLine(line);
+        skipped.add(List.of(line, column));
+        String note = "`%s` has n/a in a row because %s.".formatted(column, reason);
+        if (!notes.contains(note)) {
+            note(note);
+        }
+        System.err.println(line + ": n/a, because " + reason);
+        write();
+    }
+
+    private void addLine(String line) {
+        if (parts.values().stream().noneMatch(lines -> lines.containsKey(line))) {
+            cells(Part.RATES, line);
+        }
     }
 
     boolean hasFailures() {
@@ -81,15 +100,15 @@ final class Table {
     private void write() throws IOException {
         StringBuilder text = new StringBuilder();
         parts.forEach((part, lines) -> {
-            text.append("| %s | %s |\n".formatted(part.heading, String.join(" | ", columns)));
-            text.append("| --- ".repeat(columns.size() + 1)).append("|\n");
+            boolean divides = columns.size() == 2 && part != Part.SHARES;
+            text.append("| %s | %s |%s\n".formatted(part.heading, String.join(" | ", columns), divides ? " Ratio |" : ""));
+            text.append("| --- ".repeat(columns.size() + (divides ? 2 : 1))).append("|\n");
             lines.forEach((line, cells) -> {
                 text.append("| ").append(line);
                 for (String column : columns) {
-                    boolean hasFailed = failed.contains(List.of(line, column));
-                    text.append(" | ").append(hasFailed ? "**failed**" : cell(cells.getOrDefault(column, List.of())));
+                    text.append(" | ").append(cell(List.of(line, column), cells.getOrDefault(column, List.of())));
                 }
-                text.append(" |\n");
+                text.append(divides ? " | " + ratio(line, cells) : "").append(" |\n");
             });
             text.append('\n');
         });
@@ -98,13 +117,30 @@ final class Table {
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private String cell(List<Double> values) {
+    /** The median of the first column, divided by that of the second. */
+    private String ratio(String line, Map<String, List<Double>> cells) {
+        List<Double> medians = columns.stream()
+                .filter(column -> cells.containsKey(column) && !failed.contains(List.of(line, column)))
+                .map(column -> median(cells.getOrDefault(column, List.of())))
+                .toList();
+        return medians.size() == 2 && medians.getLast() > 0 ? number(medians.getFirst() / medians.getLast()) : "";
+    }
+
+    private static double median(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+
+    private String cell(List<String> place, List<Double> values) {
         List<Double> sorted = values.stream().sorted().toList();
         int count = sorted.size();
-        if (count == 0) {
-            return "not measured";
+        if (failed.contains(place)) {
+            return "**failed**";
         }
-        return number((sorted.get((count - 1) / 2) + sorted.get(count / 2)) / 2)
+        if (count == 0) {
+            return skipped.contains(place) ? "n/a" : "not measured";
+        }
+        return number(median(sorted))
                 + (count > 1 ? " (%s to %s)".formatted(number(sorted.getFirst()), number(sorted.getLast())) : "")
                 + (count < rounds ? ", %d of %d rounds".formatted(count, rounds) : "");
     }

@@ -55,7 +55,9 @@ final class Testbed implements AutoCloseable {
                 System.err.println(delayNote);
             }
         }
-        String names = hosts.stream().map(host -> "IP:" + address(host)).collect(Collectors.joining(","));
+        String names = Stream.concat(hosts.stream().map(this::address), Stream.of(ownAddress()))
+                .map(address -> "IP:" + address)
+                .collect(Collectors.joining(","));
         run(
                 Map.of(),
                 "openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=compare -addext",
@@ -88,6 +90,11 @@ final class Testbed implements AutoCloseable {
         return network.address(host);
     }
 
+    /** The address of the clients, and of the servers that are no nodes of the store. */
+    String ownAddress() {
+        return network.ownAddress();
+    }
+
     List<String> on(int host) {
         return network.on(host);
     }
@@ -104,14 +111,14 @@ final class Testbed implements AutoCloseable {
     static void require(String program, String source) throws IOException {
         if (Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .noneMatch(directory -> Files.isExecutable(Path.of(directory, program)))) {
-            throw new IOException(program + " is not on the PATH; install " + source);
+            throw new Unavailable(program + " is not on the PATH; install " + source);
         }
     }
 
     /** A process that ignores the caller's proxies and S3 settings. */
     static ProcessBuilder process(List<String> command, Map<String, String> variables) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|(AWS|RCLONE|RESTIC|MINIO)_.*"));
+        builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|(AWS|RCLONE|RESTIC|MINIO|MC)_.*"));
         builder.environment().putAll(variables);
         return builder;
     }

@@ -11,10 +11,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -37,11 +33,6 @@ final class VeeamPattern {
     private final Instant locked = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
     private final Instant renewed = locked.plus(Duration.ofDays(10));
 
-    @FunctionalInterface
-    private interface Request {
-        void send(int number) throws Exception;
-    }
-
     private VeeamPattern(S3Client s3, String bucket, int objects) {
         this.s3 = s3;
         this.bucket = bucket;
@@ -58,17 +49,17 @@ final class VeeamPattern {
         int objects = versions.length;
         turn.begin("Veeam's pattern: %,d locked PUTs of 256 KiB to 1 MiB x64, objects".formatted(objects));
         s3.createBucket(create -> create.bucket(bucket).objectLockEnabledForBucket(true));
-        Turn.Cost cost = turn.time(() -> inParallel(objects, this::put));
+        Turn.Cost cost = turn.time(() -> Parallel.run(CONNECTIONS, objects, this::put));
         check(locked);
         turn.record(cost, objects);
 
         turn.begin("Veeam's pattern: renewals of their locks x64, objects");
-        cost = turn.time(() -> inParallel(objects, this::renew));
+        cost = turn.time(() -> Parallel.run(CONNECTIONS, objects, this::renew));
         check(renewed);
         turn.record(cost, objects);
 
         turn.begin("Veeam's pattern: their deletion in batches of up to 1,000, objects");
-        cost = turn.time(() -> inParallel(Math.ceilDiv(objects, BATCH), this::delete));
+        cost = turn.time(() -> Parallel.run(CONNECTIONS, Math.ceilDiv(objects, BATCH), this::delete));
         assertThat(s3.listObjectVersions(list -> list.bucket(bucket).maxKeys(1)).versions())
                 .as("versions after the deletion")
                 .isEmpty();
@@ -130,19 +121,5 @@ final class VeeamPattern {
         byte[] body = new byte[random.nextInt(256 << 10, (1 << 20) + 1)];
         random.nextBytes(body);
         return body;
-    }
-
-    private static void inParallel(int count, Request request) throws Exception {
-        List<Callable<Integer>> tasks = IntStream.range(0, count)
-                .<Callable<Integer>>mapToObj(number -> () -> {
-                    request.send(number);
-                    return number;
-                })
-                .toList();
-        try (ExecutorService connections = Executors.newFixedThreadPool(CONNECTIONS)) {
-            for (Future<Integer> task : connections.invokeAll(tasks)) {
-                task.get();
-            }
-        }
     }
 }
