@@ -2,6 +2,7 @@ package io.coffer.gateway.core.outbound;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -29,6 +30,7 @@ import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.CharCodingConfig;
 import org.apache.hc.core5.http.io.SocketConfig;
+import org.apache.hc.core5.http.io.entity.HttpEntityWrapper;
 import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.ssl.SSLContexts;
@@ -51,6 +53,7 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 public final class StoreConnections implements SdkHttpClient {
     private static final TimeValue MAX_IDLE = TimeValue.ofSeconds(60);
     private static final Set<String> SET_BY_LIBRARY = Set.of("content-length", "transfer-encoding");
+    private static final int WRITE_BYTES = 64 << 10;
     private static final String ROUTE = "coffer.route";
 
     private final OutboundGuard guard;
@@ -146,7 +149,7 @@ public final class StoreConnections implements SdkHttpClient {
         long length =
                 head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(-1L);
         request.contentStreamProvider()
-                .ifPresent(body -> call.setEntity(new InputStreamEntity(body.newStream(), length, null)));
+                .ifPresent(body -> call.setEntity(entity(body.newStream(), length)));
         HttpClientContext context = context(target, proxy, secure);
         ClassicHttpResponse response;
         try {
@@ -161,6 +164,31 @@ public final class StoreConnections implements SdkHttpClient {
             throw HttpProxy.refusal(response.getCode());
         }
         return answer(call, response);
+    }
+
+    /**
+     * The library's own entity writes 4 KiB at a time, and each write costs a TLS record and a system call.
+     *
+     * @param length negative if it is unknown
+     */
+    private static HttpEntity entity(InputStream body, long length) {
+        return new HttpEntityWrapper(new InputStreamEntity(body, length, null)) {
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                try (body) {
+                    long left = length < 0 ? Long.MAX_VALUE : length;
+                    byte[] piece = new byte[Math.clamp(left, 1, WRITE_BYTES)];
+                    while (left > 0) {
+                        int count = body.read(piece, 0, (int) Math.min(left, piece.length));
+                        if (count < 0) {
+                            return;
+                        }
+                        out.write(piece, 0, count);
+                        left -= count;
+                    }
+                }
+            }
+        };
     }
 
     private static HttpClientContext context(HttpHost target, @Nullable HttpProxy proxy, boolean secure) {

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.suite.Suite;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +67,44 @@ class StoreConnectionsTest {
                             .statusCode())
                     .isEqualTo(404);
         }
+    }
+
+    /** Each piece costs at least one TLS record and one system call. */
+    @Test
+    void aBodyIsSentInLargePiecesUpToItsLength() throws Exception {
+        int length = 1_000_003;
+        byte[] bytes = new byte[length + 100];
+        new Random(1).nextBytes(bytes);
+        AtomicInteger pieces = new AtomicInteger();
+        ByteArrayInputStream body = new ByteArrayInputStream(bytes) {
+            @Override
+            public synchronized int read(byte[] into, int offset, int most) {
+                pieces.incrementAndGet();
+                return super.read(into, offset, most);
+            }
+        };
+        AtomicReference<byte[]> received = new AtomicReference<>(new byte[0]);
+        try (ScriptedServer server = new ScriptedServer(ServerSocketFactory.getDefault(), HOST, client -> {
+                    received.set(client.getInputStream().readNBytes(length));
+                    ScriptedServer.Script.sending(empty(200, "text/plain")).answer(client);
+                });
+                StoreConnections connections = new StoreConnections(Outbound.DEFAULT.configured(), Trust.SYSTEM)) {
+            HttpExecuteResponse response = connections
+                    .prepareRequest(HttpExecuteRequest.builder()
+                            .request(SdkHttpRequest.builder()
+                                    .method(SdkHttpMethod.PUT)
+                                    .uri(server.uri("http", "/bucket/key"))
+                                    .putHeader("Content-Length", Integer.toString(length))
+                                    .build())
+                            .contentStreamProvider(() -> body)
+                            .build())
+                    .call();
+            assertThat(response.httpResponse().statusCode()).isEqualTo(200);
+        }
+        assertThat(Arrays.mismatch(received.get(), Arrays.copyOf(bytes, length)))
+                .isEqualTo(-1);
+        assertThat(body.available()).isEqualTo(100);
+        assertThat(pieces).hasValueLessThan(length / (32 << 10));
     }
 
     @Tag(Suite.COUNTERPARTS)
