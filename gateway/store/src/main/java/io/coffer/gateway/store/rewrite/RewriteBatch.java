@@ -35,7 +35,7 @@ final class RewriteBatch {
     private static final Logger LOG = LoggerFactory.getLogger(RewriteBatch.class);
 
     /** Enough to overlap the syncs and round trips, and few beside the requests of clients. */
-    private static final int AT_A_TIME = 4;
+    static final int AT_A_TIME = 4;
 
     private final MetadataService metadata;
     private final Executor workers;
@@ -72,9 +72,13 @@ final class RewriteBatch {
     }
 
     Result run() throws JobException, RefusedException, RequestException {
+        return run(AT_A_TIME);
+    }
+
+    Result run(int atATime) throws JobException, RefusedException, RequestException {
         try {
             CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(this::work, workers))
-                            .limit(AT_A_TIME)
+                            .limit(atATime)
                             .toArray(CompletableFuture[]::new))
                     .join();
         } catch (RejectedExecutionException e) {

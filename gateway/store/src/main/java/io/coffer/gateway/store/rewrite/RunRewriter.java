@@ -24,6 +24,7 @@ import io.coffer.gateway.store.placement.BackgroundRoom;
 import io.coffer.gateway.store.tier.OwnedTier;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,8 +148,9 @@ final class RunRewriter {
     Result upload(Target target, OwnedTier tier, List<FoundRun> runs)
             throws JobException, RefusedException, RequestException {
         RewriteBatch batch = new RewriteBatch(metadata, workers, target);
-        new TierUpload(this, metadata, copier, batch, tier).plan(RunSource.of(runs));
-        return batch.run();
+        Collection<RunSource> sources = RunSource.of(runs);
+        new TierUpload(this, metadata, copier, batch, tier).plan(sources);
+        return batch.run(TierUpload.atATime(sources));
     }
 
     /** Moves a run whose extent is lost to a new copy of another extent with the same bytes. */

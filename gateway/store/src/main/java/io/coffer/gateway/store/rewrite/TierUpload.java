@@ -26,6 +26,9 @@ final class TierUpload {
     /** S3 takes 2 KiB of user metadata. */
     private static final int MAX_NOTED_KEY_CHARS = 1500;
 
+    private static final int MAX_AT_A_TIME = 32;
+    private static final int BYTES_AT_A_TIME = 1 << 20;
+
     private final RunRewriter rewriter;
     private final MetadataService metadata;
     private final ExtentCopier copier;
@@ -39,6 +42,12 @@ final class TierUpload {
         this.copier = copier;
         this.batch = batch;
         this.tier = tier;
+    }
+
+    /** A short upload mostly waits for two answers of the remote and for its commit, so more of those run side by side. */
+    static int atATime(Collection<RunSource> sources) {
+        int longest = sources.stream().mapToInt(RunSource::length).reduce(1, Math::max);
+        return Math.clamp(BYTES_AT_A_TIME / longest, RewriteBatch.AT_A_TIME, MAX_AT_A_TIME);
     }
 
     void plan(Collection<RunSource> sources) {

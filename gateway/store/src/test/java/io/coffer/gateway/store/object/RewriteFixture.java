@@ -45,6 +45,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,9 @@ abstract class RewriteFixture extends CompressionFixture {
     static final int SMALL = 20 << 10;
     private static final String ETAG = "0".repeat(32);
 
+    /** The number of workers that the rewrites have started. */
+    final AtomicInteger workers = new AtomicInteger();
+
     final BucketService buckets = new BucketService(metadata, new BucketCache(metadata, InstantSource.system()));
     final Rewrites rewrites = new Rewrites(
             metadata,
@@ -69,7 +73,10 @@ abstract class RewriteFixture extends CompressionFixture {
             tiers,
             keyStore,
             new LockSettings(),
-            Runnable::run,
+            worker -> {
+                workers.incrementAndGet();
+                worker.run();
+            },
             () -> Instant.now().plus(ahead));
     final Converter converter = rewrites.conversion(() -> hash -> true);
 

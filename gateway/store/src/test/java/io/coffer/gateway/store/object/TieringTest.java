@@ -221,6 +221,23 @@ class TieringTest extends RewriteFixture {
     }
 
     @Test
+    void moreShortObjectsThanLongOnesAreUploadedAtATime() throws Exception {
+        assertThat(workersThatMove("long", LARGE)).isEqualTo(4);
+        assertThat(workersThatMove("short", SMALL)).isEqualTo(32);
+    }
+
+    private int workersThatMove(String key, int length) throws Exception {
+        byte[] bytes = put(bucket, key, length);
+        transition(head(key), cold);
+        workers.set(0);
+        finish(mover);
+        int started = workers.get();
+        assertThat(volumes(key)).containsExactly(cold.id());
+        assertHas(bucket, key, bytes);
+        return started;
+    }
+
+    @Test
     void aVersionThatIsRecalledDuringItsUploadStaysInTheCluster() throws Exception {
         put(bucket, "k", LARGE);
         transition(head("k"), cold);
