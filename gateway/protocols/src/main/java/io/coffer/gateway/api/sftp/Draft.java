@@ -2,8 +2,6 @@ package io.coffer.gateway.api.sftp;
 
 import static io.coffer.gateway.api.files.FileException.translate;
 
-import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.upload.ObjectPart;
@@ -20,7 +18,6 @@ import io.coffer.gateway.store.object.ObjectService;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -49,8 +46,6 @@ final class Draft {
 
     /** The limit of S3 for one part. */
     private static final long MAX_COPIED_BYTES = 5L << 30;
-
-    private static final int DIGESTED_BYTES = 64 << 10;
 
     private final S3Client s3;
     private final Login login;
@@ -276,12 +271,11 @@ final class Draft {
         long end = end(part);
         load(part, end);
         String id = upload();
-        String etag = translate(() -> s3.uploadPart(
+        String etag = translate(() -> uploading().uploadPart(
                         send -> send.bucket(path.bucket())
                                 .key(path.key())
                                 .uploadId(id)
-                                .partNumber(part + 1)
-                                .contentMD5(md5(start, end)),
+                                .partNumber(part + 1),
                         body(start, end)))
                 .eTag();
         sent.put(part, new Sent(etag, end, end));
@@ -327,13 +321,12 @@ final class Draft {
             for (int part = 0; grid.start(part) < size; part++) {
                 load(part, size);
             }
-            return translate(() -> s3.putObject(
+            return translate(() -> uploading().putObject(
                             object -> object.bucket(path.bucket())
                                     .key(path.key())
                                     .contentType(ContentTypes.guess(path.key()))
                                     .metadata(FileTimes.metadata(time))
-                                    .overrideConfiguration(condition::addTo)
-                                    .contentMD5(md5(0, size)),
+                                    .overrideConfiguration(condition::addTo),
                             body(0, size)))
                     .eTag();
         }
@@ -409,15 +402,12 @@ final class Draft {
                 () -> pieces.stream(start, end), end - start, ContentTypes.guess(path.key()));
     }
 
-    /** A bucket with a default retention refuses uploads without a digest. */
-    private String md5(long start, long end) {
-        Checksummer sum = ChecksumAlgorithm.MD5.newChecksummer();
-        ByteBuffer some = ByteBuffer.allocate((int) Math.min(DIGESTED_BYTES, end - start));
-        for (long at = start; at < end; at += DIGESTED_BYTES) {
-            pieces.read(at, some.clear().limit((int) Math.min(DIGESTED_BYTES, end - at)));
-            sum.update(some.flip());
-        }
-        return Base64.getEncoder().encodeToString(sum.digest());
+    /** A client whose uploads need no digest for a default retention. Computing one here would hash every byte twice. */
+    private S3Client uploading() {
+        return login.running((request, operation) -> {
+            request.write().markBodyVerified();
+            return operation.run();
+        });
     }
 
     /** Frees the memory and the parts. */

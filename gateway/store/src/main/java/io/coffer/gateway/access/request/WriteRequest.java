@@ -39,6 +39,7 @@ public final class WriteRequest {
     private @Nullable AclRequest acl;
     private @Nullable WriteCondition condition;
     private boolean ofSwift;
+    private boolean bodyVerified;
 
     /** @param headers those that were sent, or that stand for a form's fields or a signed query's parameters */
     public WriteRequest(Headers headers) {
@@ -70,6 +71,15 @@ public final class WriteRequest {
 
     public boolean isOfSwift() {
         return ofSwift;
+    }
+
+    /** Marks a write whose protocol has already verified every byte of the body, as SSH does. */
+    public void markBodyVerified() {
+        bodyVerified = true;
+    }
+
+    public boolean isBodyVerified() {
+        return bodyVerified;
     }
 
     public TagSet tags() throws RequestException {

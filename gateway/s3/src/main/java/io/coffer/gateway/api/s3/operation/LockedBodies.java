@@ -13,7 +13,8 @@ import io.coffer.gateway.store.payload.PayloadCheck;
 
 /**
  * A body that will be locked must come with a digest, so that corrupt bytes are not retained. A client cannot know of a bucket's default
- * retention, so there a signature over the body counts as a digest, which Amazon does not accept. A client of Swift compares the ETag instead.
+ * retention, so there a signature over the body counts as a digest, which Amazon does not accept. A client of Swift compares the ETag instead,
+ * and SSH verifies the bytes of SFTP.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock-managing.html">Uploads with a retention period</a>
  */
@@ -37,7 +38,7 @@ public final class LockedBodies {
                         && !request.write().isOfSwift());
         Choices.Checksums checksums = request.switches().get(Switch.CHECKSUMS);
         // Where checksums are ignored, the client may have sent one that never got here.
-        if (locked && !expected.any() && checksums != Choices.Checksums.IGNORE) {
+        if (locked && !expected.any() && !request.write().isBodyVerified() && checksums != Choices.Checksums.IGNORE) {
             String digests = checksums == Choices.Checksums.VERIFY ? "Content-MD5 OR x-amz-checksum-" : "Content-MD5";
             throw new RequestException(
                     RequestError.INVALID_REQUEST,
