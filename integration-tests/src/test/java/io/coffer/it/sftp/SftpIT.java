@@ -427,7 +427,9 @@ class SftpIT {
                         .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
                                 .rule(rule -> rule.defaultRetention(retention ->
                                         retention.mode("GOVERNANCE").days(1)))));
-        sftp.write(locked + "/kept").close();
+        try (OutputStream inParts = sftp.write(locked + "/kept")) {
+            inParts.write(random(7 << 20));
+        }
         sftp.remove(locked + "/kept");
         String version = team.s3()
                 .listObjectVersions(list -> list.bucket(locked))

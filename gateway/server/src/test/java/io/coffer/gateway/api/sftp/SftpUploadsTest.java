@@ -383,19 +383,16 @@ class SftpUploadsTest {
     }
 
     @Test
-    void aDefaultRetentionTakesSmallAndLargeFiles() throws Exception {
+    void aDefaultRetentionTakesAFileWithoutADigest() throws Exception {
         s3.ok("PUT", "/safe", "", "x-amz-bucket-object-lock-enabled", "true");
         String rule = "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
                 + "<Mode>GOVERNANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>";
         s3.ok("PUT", "/safe?object-lock", rule);
 
-        for (int length : List.of(1, PartGrid.FIRST_BYTES + 1)) {
-            put(ann(), new SftpPath("safe", "file" + length), REPLACE, 0, "x".repeat(length));
+        put(ann(), new SftpPath("safe", "file"), REPLACE, 0, "kept");
 
-            assertThat(s3.ok("GET", "/safe/file" + length, "").text().length()).isEqualTo(length);
-            assertThat(s3.ok("GET", "/safe/file" + length + "?retention", "").text())
-                    .contains("GOVERNANCE");
-        }
+        assertThat(s3.ok("GET", "/safe/file", "").text()).isEqualTo("kept");
+        assertThat(s3.ok("GET", "/safe/file?retention", "").text()).contains("GOVERNANCE");
     }
 
     @Test
