@@ -61,6 +61,7 @@ public final class GivenCertificate {
         List<X509Certificate> certificates = certificates(blocks(chain));
         byte[] secret = key(blocks(key.isBlank() ? chain : key));
         X509Certificate first = certificates.getFirst();
+        KeyKinds.requireServable(first);
         requireKeyOfFirst(certificates, secret);
         requireOrder(certificates);
         for (X509Certificate one : certificates) {

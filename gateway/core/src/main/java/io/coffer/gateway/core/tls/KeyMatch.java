@@ -57,7 +57,7 @@ final class KeyMatch {
             }
             return null;
         } catch (IOException | IllegalStateException | IllegalArgumentException e) {
-            return null;
+            return null; // the TLS library says what is wrong, if it can't read it either
         }
     }
 }

@@ -238,11 +238,9 @@ public final class TlsIdentity implements TlsSource {
 
     private PrivateKey privateKey() throws IOException {
         PrivateKey secret = KeyMatch.parse(key);
-        if (secret == null) {
-            throw new IOException("no usable certificate and key: the key is missing, damaged or encrypted");
-        }
-        if (!KeyMatch.isKeyOf(certificate(), key)) {
-            throw new IOException("no usable certificate and key: the key is another certificate's");
+        if (secret == null || !KeyMatch.isKeyOf(certificate(), key)) {
+            throw new IOException(
+                    "no usable certificate and key: the key is missing, encrypted or another certificate's");
         }
         return secret;
     }
@@ -251,26 +249,21 @@ public final class TlsIdentity implements TlsSource {
     public KeyManagerFactory keyManagerFactory() throws IOException {
         requireWhole();
         PrivateKey secret = privateKey();
-        X509Certificate[] chain = chain();
+        List<X509Certificate> chain = new ArrayList<>();
+        Matcher beginning = BEGINNING.matcher(new String(certificates, StandardCharsets.ISO_8859_1));
+        while (beginning.find()) {
+            chain.add(certificateAt(beginning.start()));
+        }
         try {
             KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
-            store.setKeyEntry("client", secret, new char[0], chain);
+            store.setKeyEntry("client", secret, new char[0], chain.toArray(X509Certificate[]::new));
             KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
             factory.init(store, new char[0]);
             return factory;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("no usable certificate and key: " + e.getMessage(), e);
         }
-    }
-
-    private X509Certificate[] chain() throws IOException {
-        List<X509Certificate> chain = new ArrayList<>();
-        Matcher beginning = BEGINNING.matcher(new String(certificates, StandardCharsets.ISO_8859_1));
-        while (beginning.find()) {
-            chain.add(certificateAt(beginning.start()));
-        }
-        return chain.toArray(X509Certificate[]::new);
     }
 
     X509Certificate certificate() throws IOException {
@@ -303,19 +296,29 @@ public final class TlsIdentity implements TlsSource {
 
     /** TLS 1.2 and 1.3, by BoringSSL where its native library loads, else by the JDK at about three times the cost per byte. */
     SslContext serverContext() throws IOException {
-        // Given the PEM, Netty would load all algorithms of Bouncy Castle, which delays the start.
-        PrivateKey secret = privateKey();
-        X509Certificate[] chain = chain();
+        SslContext context;
         try {
-            SslContextBuilder builder = SslContextBuilder.forServer(secret, chain)
+            SslContextBuilder builder = SslContextBuilder.forServer(
+                            new ByteArrayInputStream(certificates), new ByteArrayInputStream(key))
                     .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK)
                     .protocols("TLSv1.3", "TLSv1.2");
             if (!clientAuthorities.isEmpty()) {
                 builder.clientAuth(ClientAuth.OPTIONAL).trustManager(new AnyClientCertificate(clientAuthorities));
             }
-            return builder.build();
+            context = builder.build();
         } catch (IllegalArgumentException | IOException e) {
-            throw new IOException("no usable certificate and key: " + e.getMessage(), e);
+            String advice = KeyMatch.parse(key) == null ? " The key must be in PEM and have no password: convert it with 'openssl pkey -in KEY -out plain.key'" : "";
+            throw new IOException("no usable certificate and key: " + e.getMessage() + advice, e);
+        }
+        try {
+            KeyKinds.requireServable(certificate());
+            if (!KeyMatch.isKeyOf(certificate(), key)) {
+                throw new IOException("no usable certificate and key: the key is another certificate's");
+            }
+            return context;
+        } catch (IOException e) {
+            ReferenceCountUtil.release(context);
+            throw e;
         }
     }
 }
