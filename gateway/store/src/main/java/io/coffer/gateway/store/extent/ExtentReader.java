@@ -17,6 +17,7 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.placement.ReadOrder;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -96,15 +97,21 @@ public final class ExtentReader {
         throw unknownVolume(slice);
     }
 
-    /** Has the members send a slice from a range on, or returns null unless the reader is known to want the rest of a long slice. */
-    public @Nullable ExtentRuns openRuns(ExtentRange first) throws RequestException {
+    /**
+     * Has the members send a slice from a range on, or returns null unless the reader is known to want the rest of a long slice.
+     *
+     * @param keys those with which the caller decrypts all bytes of a sealed slice; null if it takes them as they are stored
+     */
+    public @Nullable ExtentRuns openRuns(ExtentRange first, @Nullable DataKeys keys) throws RequestException {
         ClusterMap map = places.maps().get();
         Volume volume = map.volumes().get(first.of().volume());
         if (volume == null || !first.beginsRun()) {
             return null;
         }
+        // Other entries of a pack may be plaintext.
+        boolean isCiphertext = keys != null && first.of().packing() == null && keys.isSecret(first.of().seal());
         return new ExtentRuns(
-                reads, first.of(), inVolume(volume, first), order(map, volume, first.of(), steadyTurn(volume, first)));
+                reads, first.of(), inVolume(volume, first), order(map, volume, first.of(), steadyTurn(volume, first)), isCiphertext);
     }
 
     /** The longest round trip to the places that a range's slice is read from, or zero if all are near. */

@@ -23,6 +23,7 @@ public final class ExtentRuns implements AutoCloseable {
     private final Striping striping;
     private final long start;
     private final long end;
+    private final boolean isCiphertext;
 
     /** By the index of the chunk in the code. */
     private final ChunkReads.@Nullable Run[] sources;
@@ -30,11 +31,15 @@ public final class ExtentRuns implements AutoCloseable {
     /** The places that could not be asked yet, as for lack of a lane, by the same index. */
     private final ReadOrder.@Nullable Copy[] unasked;
 
-    /** @param order all places of the volume, the most promising first */
-    ExtentRuns(ChunkReads reads, ExtentSlice slice, ChunkRange first, List<ReadOrder.Copy> order) {
+    /**
+     * @param order all places of the volume, the most promising first
+     * @param isCiphertext whether the bytes need no TLS, because their encryption hides and authenticates them
+     */
+    ExtentRuns(ChunkReads reads, ExtentSlice slice, ChunkRange first, List<ReadOrder.Copy> order, boolean isCiphertext) {
         ProtectionScheme scheme = first.volume().scheme();
         boolean copies = scheme.layout() instanceof ProtectionScheme.Replicated;
         this.reads = reads;
+        this.isCiphertext = isCiphertext;
         this.slice = slice;
         this.first = first;
         this.striping = new Striping(slice.lengthOnDisks(), scheme.readQuorum());
@@ -66,8 +71,6 @@ public final class ExtentRuns implements AutoCloseable {
 
     private void open(int index, long position, ReadOrder.Copy copy) {
         long from = striping.bytesBefore(index, position);
-        // The reader of a sealed slice decrypts all its bytes. Other entries of a pack may be plaintext.
-        boolean isCiphertext = !slice.seal().isNone() && slice.packing() == null;
         sources[index] =
                 reads.openRun(first.part(from, (int) (striping.bytesBefore(index, end) - from)), copy, isCiphertext);
         unasked[index] = sources[index] == null ? copy : null;

@@ -140,7 +140,7 @@ public final class ObjectReader {
                         runs.runs(),
                         none,
                         lease(bucket, List.of(runs.version())),
-                        new ReadAhead(extents, share),
+                        new ReadAhead(extents, share, null),
                         null,
                         null),
                 runs.length());
@@ -171,7 +171,7 @@ public final class ObjectReader {
                         more.after(0, false),
                         more,
                         lease(bucket, List.of()),
-                        new ReadAhead(extents, share),
+                        new ReadAhead(extents, share, keys),
                         sealed(keys, null),
                         null),
                 length);
@@ -221,7 +221,7 @@ public final class ObjectReader {
                 found.runs(),
                 more,
                 lease(bucket, List.of(found.version())),
-                new ReadAhead(extents, share),
+                new ReadAhead(extents, share, sealed == null ? null : sealed.keys()),
                 sealed,
                 lending);
     }

@@ -11,6 +11,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentRange;
 import io.coffer.gateway.store.extent.ExtentReader;
 import io.coffer.gateway.store.extent.ExtentRuns;
+import io.coffer.gateway.store.payload.DataKeys;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -55,6 +56,7 @@ final class ReadAhead {
 
     private final ExtentReader extents;
     private final ReadAheadBudget share;
+    private final @Nullable DataKeys keys;
 
     /** In the order of the plan. Each has one place of the share. Guarded by this. */
     private final Deque<Early> queue = new ArrayDeque<>(0);
@@ -94,7 +96,9 @@ final class ReadAhead {
         List<ExtentRange> next(int count) throws RequestException;
     }
 
-    ReadAhead(ExtentReader extents, ReadAheadBudget share) {
+    /** @param keys null unless the caller decrypts the bytes */
+    ReadAhead(ExtentReader extents, ReadAheadBudget share, @Nullable DataKeys keys) {
+        this.keys = keys;
         this.extents = extents;
         this.share = share;
     }
@@ -143,7 +147,7 @@ final class ReadAhead {
     private void openRuns(ExtentRange range) throws RequestException {
         if (!range.isBehindSlice() && rangesUntilRuns == 0 && (runs == null || !runs.spans(range))) {
             closeRuns();
-            turnTo(extents.openRuns(range));
+            turnTo(extents.openRuns(range, keys));
         }
     }
 
@@ -176,7 +180,7 @@ final class ReadAhead {
         }
         if (following == null || !following.spans(first)) {
             closeFollowing();
-            following = extents.openRuns(first);
+            following = extents.openRuns(first, keys);
         }
         return following != null && !following.isEmpty();
     }

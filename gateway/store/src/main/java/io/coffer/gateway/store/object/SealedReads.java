@@ -38,6 +38,10 @@ final class SealedReads {
         this.cache = cache;
     }
 
+    DataKeys keys() {
+        return keys;
+    }
+
     /** The bytes of a run that is kept in metadata. */
     ByteBuffer read(DataRun.InlineRun run) throws RequestException, IOException {
         ByteBuffer all = run.bytes().duplicate();

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.payload;
 
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.gateway.core.error.RequestException;
 import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,22 @@ public final class DataKeys {
 
     public DataKeys(WrappingKeys wrapping) {
         this.wrapping = wrapping;
+    }
+
+    /**
+     * Whether a run is encrypted under a data key that no copy of a host from before a renewal of the secrets reveals. Derived keys are never
+     * replaced by a renewal, so they do not count.
+     */
+    public boolean isSecret(Seal seal) throws RequestException {
+        if (seal.isNone() || seal.isDerived() || seal.hasExposedKey()) {
+            return false;
+        }
+        try {
+            DataSeal.Wrapper wrapper = DataSeal.of(seal).wrapper();
+            return !wrapping.find(wrapper).isRenewedSince(wrapper);
+        } catch (GeneralSecurityException e) {
+            return false; // The read reports that.
+        }
     }
 
     /** @throws GeneralSecurityException if the seal isn't what was made for the bytes */

@@ -22,6 +22,9 @@ import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.object.MemoryChunkStore.Fault;
+import io.coffer.gateway.store.payload.DataKey;
+import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.payload.WrappingKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -367,18 +370,19 @@ class ReadAheadTest extends ObjectDataFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"true,false,true", "false,false,false", "true,true,false"})
-    void onlyAnExtentThatIsWhollyEncryptedMayTravelWithoutTls(boolean sealed, boolean packed, boolean isCiphertext) throws Exception {
+    @CsvSource({"true,false,false,true", "false,false,false,false", "true,true,false,false", "true,false,true,false"})
+    void onlyAnExtentThatIsWhollyUnderASecretKeyMayTravelWithoutTls(boolean sealed, boolean packed, boolean renewed, boolean isCiphertext) throws Exception {
         encrypted = sealed;
         given("replica-3", 3 * PIECE, 4 * PIECE);
         members.forEach(member -> store.sendRuns.add(member.disk()));
         ExtentSlice own = slices.getFirst();
+        DataKeys keys = new DataKeys(name -> new WrappingKey(name, new byte[DataKey.BYTES], "", renewed ? name.version() + 1 : 0));
         Packing packing = packed ? new Packing((int) own.extentLength(), 0, own.origin()) : null;
         ExtentSlice slice = new ExtentSlice(own.extent(), own.volume(), own.owner(), own.extentLength(), 0, own.length(), own.seal(), null, 0, packing);
 
         Client client = new Client();
         try (S3Response.Body body =
-                downloads.body(bucket(), "k", found(List.of(slice), 0, content.length), sealed ? keys() : null)) {
+                downloads.body(bucket(), "k", found(List.of(slice), 0, content.length), sealed ? keys : null)) {
             body.writeTo(client);
         }
 
