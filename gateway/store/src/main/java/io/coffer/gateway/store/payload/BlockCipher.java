@@ -33,9 +33,12 @@ final class BlockCipher {
         return new BlockCipher(key, Cipher.DECRYPT_MODE, run, length);
     }
 
-    /** Sealing turns the remaining bytes into as many and a tag, and opening turns these back. The buffers may overlap, and both should be direct. */
+    /** Sealing turns the remaining bytes into as many and a tag, and opening turns these back. The buffers may overlap. */
     void apply(CipherLease lease, int block, ByteBuffer from, ByteBuffer into) throws GeneralSecurityException {
 
+        if (!from.isDirect() || !into.isDirect()) {
+            throw new IllegalArgumentException("for a heap buffer, Conscrypt allocates direct memory that only a collection frees");
+        }
         ByteBuffer.wrap(nonce).putInt(Integer.BYTES, block);
         lease.begin(mode, key.secret(), nonce, runLength).doFinal(from, into);
     }

@@ -130,7 +130,13 @@ public final class BodySealer {
                 plain = work.slice(0, size);
             }
             try (CipherLease lease = CipherLease.take()) {
-                cipher.apply(lease, block, plain, work.clear().duplicate());
+                if (work.isDirect()) {
+                    cipher.apply(lease, block, plain, work.clear().duplicate());
+                } else {
+                    ByteBuffer direct = lease.block().put(plain).flip();
+                    cipher.apply(lease, block, direct, direct.duplicate().clear());
+                    work.clear().put(0, direct.clear(), 0, size + SealedLayout.TAG_BYTES);
+                }
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("sealing can't fail", e);
             }
