@@ -65,6 +65,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -82,6 +83,9 @@ final class ClusterMember implements Closeable, Measured {
 
     /** How long leaders wait for one to take over from them at an orderly end. */
     private static final Duration HAND_OVER = Duration.ofSeconds(3);
+
+    /** A restarted server gets no group for so long. While it starts and compiles it would lose the group again, and clients would wait for the elections. */
+    private static final Duration SETTLING = Duration.ofMinutes(1);
 
     private static final Duration REGISTRATION_PAUSE = Duration.ofMillis(500);
 
@@ -160,8 +164,7 @@ final class ClusterMember implements Closeable, Measured {
             throws IOException {
         ClusterMember member = new ClusterMember(parts);
         try {
-            boolean isRestart = !founding && !parts.raft().groups().isEmpty();
-            member.open(parts, builder, more.apply(member.client), removed, isRestart);
+            member.open(parts, builder, more.apply(member.client), removed, founding);
             Thread registration =
                     Thread.ofVirtual().name("registration").start(() -> member.register(founding ? founded : null));
             member.opened.add(registration::interrupt);
@@ -172,22 +175,16 @@ final class ClusterMember implements Closeable, Measured {
         }
     }
 
-    private void open(
-            Parts parts,
-            ServerBuilder<?> builder,
-            List<BindableService> more,
-            Consumer<String> removed,
-            boolean isRestart)
+    private void open(Parts parts, ServerBuilder<?> builder, List<BindableService> more, Consumer<String> removed, boolean founding)
             throws IOException {
         Node self = config.self();
         Neighbours neighbours = new Neighbours(self.id(), parts.ticker());
-        if (isRestart) {
-            // A process that is still starting and compiling would lose a group again, and clients would wait for the
-            // elections.
-            neighbours.beginProbation();
-        }
+        boolean isRestart = !founding && !raft.groups().isEmpty();
+        long settledNanos = parts.ticker().nanos() + (isRestart ? SETTLING.toNanos() : 0);
+        // A group that is short of room needs a leader without room at once.
+        BooleanSupplier isShunned = () -> neighbours.isShunned() || parts.ticker().nanos() - settledNanos < 0 && !parts.space().isTight();
         GroupHost here = new LocalGroupHost(
-                raft, parts.members(), parts.space(), new Peer(self.id(), self.peerAddress()), neighbours);
+                raft, parts.members(), parts.space(), new Peer(self.id(), self.peerAddress()), isShunned);
         List<BindableService> services = new ArrayList<>(more);
         MetadataRpc metadata = new MetadataRpc(
                 parts.local(),

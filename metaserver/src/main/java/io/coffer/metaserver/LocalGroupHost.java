@@ -4,7 +4,6 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.metaserver.background.group.GroupHost;
-import io.coffer.metaserver.background.group.Neighbours;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /** This process' members of groups, and the changes that other metaservers ask for. */
 final class LocalGroupHost implements GroupHost {
@@ -29,14 +29,14 @@ final class LocalGroupHost implements GroupHost {
     private final GroupMembers members;
     private final MetadataSpace space;
     private final Peer self;
-    private final Neighbours neighbours;
+    private final BooleanSupplier isShunned;
 
-    LocalGroupHost(RaftNode raft, GroupMembers members, MetadataSpace space, Peer self, Neighbours neighbours) {
+    LocalGroupHost(RaftNode raft, GroupMembers members, MetadataSpace space, Peer self, BooleanSupplier isShunned) {
         this.raft = raft;
         this.members = members;
         this.space = space;
         this.self = self;
-        this.neighbours = neighbours;
+        this.isShunned = isShunned;
     }
 
     @Override
@@ -45,7 +45,7 @@ final class LocalGroupHost implements GroupHost {
                 raft.groups().stream().map(ConsensusGroup::status).toList(),
                 space.isTight(),
                 space.roomBytes(),
-                neighbours.isShunned());
+                isShunned.getAsBoolean());
     }
 
     @Override

@@ -23,7 +23,7 @@ public final class Neighbours {
 
     private static final Duration REPORT_LIFE = Duration.ofSeconds(5);
 
-    /** A server that has restarted or given way gets no group back until it has had no complaint for so long. */
+    /** A server that has given way gets no group back until it has had no complaint for so long. */
     private static final Duration PROBATION = Duration.ofMinutes(1);
 
     private final NodeId self;
@@ -145,7 +145,7 @@ public final class Neighbours {
         return failingSinceNanos.isEmpty() && complainers().isEmpty();
     }
 
-    public synchronized void beginProbation() {
+    synchronized void beginProbation() {
         probationEndNanos = ticker.nanos() + PROBATION.toNanos();
     }
 
