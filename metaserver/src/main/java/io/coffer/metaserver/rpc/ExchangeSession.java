@@ -35,6 +35,7 @@ final class ExchangeSession implements StreamObserver<Calls> {
     private final MetadataCalls calls;
     private final MessageBatcher<Sent, Answers> answers;
     private final Consumer<ExchangeSession> onEnd;
+    private final LoopTime loopTime = new LoopTime(System.nanoTime());
 
     /** Calls that aren't answered, and one for as long as more may come. */
     private final AtomicInteger open = new AtomicInteger(1);
@@ -98,7 +99,8 @@ final class ExchangeSession implements StreamObserver<Calls> {
 
     /** Answers on the thread that reads the stream, if the answer is in memory: another thread would cost as much as the answer. */
     private boolean performAtOnce(Call call) {
-        if (!call.hasQuery() || closing || !call.getTrace().isEmpty()) {
+        long begun = System.nanoTime();
+        if (!call.hasQuery() || closing || !call.getTrace().isEmpty() || !loopTime.isAvailable(begun)) {
             return false;
         }
         Work work = Work.from(call.getRequest());
@@ -111,6 +113,7 @@ final class ExchangeSession implements StreamObserver<Calls> {
         }
         known.ifPresent(
                 reply -> calls.perform(call.getQuery(), work, Span.NONE, () -> reply, new Reception(call.getId())));
+        loopTime.spent(begun, System.nanoTime());
         return known.isPresent();
     }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -145,11 +146,15 @@ public final class ReachWatch {
     }
 
     private void handOver(ClusterMap map, GroupId group, Node heir) {
+        Set<NodeId> complainers = neighbours.complainers();
+        if (complainers.isEmpty()) {
+            return; // The complaints have ended while the heir was asked.
+        }
         LOG.warn(
                 "metadata group {} is handed to {}, because {} cannot call this metaserver: check the firewalls and the network between these hosts",
                 group.value(),
                 heir.label(),
-                neighbours.complainers().stream()
+                complainers.stream()
                         .flatMap(id -> Stream.ofNullable(map.nodes().get(id)))
                         .map(Node::label)
                         .collect(Collectors.joining(" and ")));
