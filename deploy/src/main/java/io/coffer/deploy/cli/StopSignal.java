@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stops a server on SIGTERM or SIGINT: it finishes the work in flight and ends with the exit code for a clean stop. A
@@ -53,6 +54,9 @@ public final class StopSignal implements AutoCloseable {
             DescriptorStore.put(ListeningPorts.CLIENTS.descriptors());
         }
         Runnable started = server;
+        if (started != null) {
+            LoggerFactory.getLogger(StopSignal.class).info("stopping on a signal, after the work in flight");
+        }
         boolean ended = started == null || endsInTime(started);
         Runtime.getRuntime().halt(ended ? exitCode.getAsInt() : FAILED);
     }
