@@ -175,14 +175,20 @@ final class ClusterMember implements Closeable, Measured {
         }
     }
 
-    private void open(Parts parts, ServerBuilder<?> builder, List<BindableService> more, Consumer<String> removed, boolean founding)
+    private void open(
+            Parts parts,
+            ServerBuilder<?> builder,
+            List<BindableService> more,
+            Consumer<String> removed,
+            boolean founding)
             throws IOException {
         Node self = config.self();
         Neighbours neighbours = new Neighbours(self.id(), parts.ticker());
         boolean isRestart = !founding && !raft.groups().isEmpty();
         long settledNanos = parts.ticker().nanos() + (isRestart ? SETTLING.toNanos() : 0);
         // A group that is short of room needs a leader without room at once.
-        BooleanSupplier isShunned = () -> neighbours.isShunned() || parts.ticker().nanos() - settledNanos < 0 && !parts.space().isTight();
+        BooleanSupplier isShunned = () -> neighbours.isShunned()
+                || parts.ticker().nanos() - settledNanos < 0 && !parts.space().isTight();
         GroupHost here = new LocalGroupHost(
                 raft, parts.members(), parts.space(), new Peer(self.id(), self.peerAddress()), isShunned);
         List<BindableService> services = new ArrayList<>(more);

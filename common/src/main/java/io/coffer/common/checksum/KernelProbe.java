@@ -132,7 +132,9 @@ public final class KernelProbe {
                 acceptedGain = gain;
                 refine(plainNanos);
                 LOG.info(
-                        "{}: vector kernel in use, {} times as fast as plain code", name, Math.round(acceptedGain * 10) / 10.0);
+                        "{}: vector kernel in use, {} times as fast as plain code",
+                        name,
+                        Math.round(acceptedGain * 10) / 10.0);
                 return;
             }
             Thread.sleep(PAUSE_MILLIS);

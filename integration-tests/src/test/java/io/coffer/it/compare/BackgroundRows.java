@@ -113,7 +113,8 @@ final class BackgroundRows {
         return turn.once("remote", S3Client.class, () -> {
             turn.product.startRemote(turn);
             S3Client remote = turn.client(turn.remoteEndpoint(), Workload.CONNECTIONS);
-            turn.await("the remote answers", () -> remote.listBuckets().buckets().isEmpty());
+            turn.await(
+                    "the remote answers", () -> remote.listBuckets().buckets().isEmpty());
             remote.createBucket(create -> create.bucket(Operator.TIER_BUCKET));
             operator.addRemote();
             return remote;

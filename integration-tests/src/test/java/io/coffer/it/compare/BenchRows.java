@@ -69,7 +69,8 @@ final class BenchRows {
         static Transfer of(String name) {
             Matcher row = TRANSFER.matcher(name);
             if (!row.matches()) {
-                throw new IllegalArgumentException("there is no row called " + name + "; docs/internals/compare.md lists them");
+                throw new IllegalArgumentException(
+                        "there is no row called " + name + "; docs/internals/compare.md lists them");
             }
             boolean kibibytes = row.group(3).equals("k");
             return new Transfer(

@@ -67,10 +67,14 @@ record CofferOperator(Turn turn, String program, AdminClient admin) implements O
     public void addRemote() throws Exception {
         admin.put(
                 Map.of(
-                        "endpoint", turn.remoteEndpoint().toString(),
-                        "accessKey", StoreProcess.ACCESS_KEY,
-                        "secretKey", StoreProcess.SECRET_KEY,
-                        "ca", Files.readString(turn.testbed.certificate())),
+                        "endpoint",
+                        turn.remoteEndpoint().toString(),
+                        "accessKey",
+                        StoreProcess.ACCESS_KEY,
+                        "secretKey",
+                        StoreProcess.SECRET_KEY,
+                        "ca",
+                        Files.readString(turn.testbed.certificate())),
                 "remotes",
                 "remote");
         command("tier add %s --at remote/%s", TIER, TIER_BUCKET);

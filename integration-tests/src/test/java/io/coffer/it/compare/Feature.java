@@ -10,7 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param plain handles the same input through plain S3, for the ratio; null if the feature is plain S3 itself
  * @param rehearses whether unmeasured passes come first, so that the servers and the client have compiled its code
  */
-record Feature(String name, String label, Input.Kind kind, @Nullable Feature plain, boolean rehearses, Pass pass) {
+record Feature(
+        String name,
+        String label,
+        Input.Kind kind,
+        @Nullable Feature plain,
+        boolean rehearses,
+        Pass pass) {
     /** Prepares the feature, times it, and checks its result. */
     @FunctionalInterface
     interface Pass {

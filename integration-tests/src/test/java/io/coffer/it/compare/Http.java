@@ -21,7 +21,10 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
 /** Unsigned requests over the same kind of connections as those of S3, so that the ratios compare the servers. Any refusal is thrown. */
 record Http(SdkHttpClient connections) implements SdkAutoCloseable {
     static Http of(Turn turn) throws Exception {
-        return turn.once("http", Http.class, () -> new Http(turn.connections(Workload.CONNECTIONS).build()));
+        return turn.once(
+                "http",
+                Http.class,
+                () -> new Http(turn.connections(Workload.CONNECTIONS).build()));
     }
 
     InputStream get(String url, Map<String, String> headers) throws IOException {
@@ -35,7 +38,9 @@ record Http(SdkHttpClient connections) implements SdkAutoCloseable {
         return Stream.of(names)
                 .collect(Collectors.toMap(
                         name -> name,
-                        name -> response.httpResponse().firstMatchingHeader(name).orElseThrow()));
+                        name -> response.httpResponse()
+                                .firstMatchingHeader(name)
+                                .orElseThrow()));
     }
 
     void put(String url, Map<String, String> headers, Path file) throws IOException {

@@ -38,7 +38,10 @@ record MinioOperator(Turn turn) implements Operator {
     private static String withKey(URI endpoint) {
         return "%s://%s:%s@%s"
                 .formatted(
-                        endpoint.getScheme(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY, endpoint.getAuthority());
+                        endpoint.getScheme(),
+                        StoreProcess.ACCESS_KEY,
+                        StoreProcess.SECRET_KEY,
+                        endpoint.getAuthority());
     }
 
     @Override

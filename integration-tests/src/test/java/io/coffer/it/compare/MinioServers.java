@@ -74,7 +74,8 @@ final class MinioServers implements Product {
     private Map<String, String> variables(Turn turn) {
         Map<String, String> variables = new HashMap<>(VARIABLES);
         if (turn.tls()) {
-            variables.put("MINIO_KMS_SECRET_KEY", "compare:" + Base64.getEncoder().encodeToString(masterKey));
+            variables.put(
+                    "MINIO_KMS_SECRET_KEY", "compare:" + Base64.getEncoder().encodeToString(masterKey));
             variables.put("MINIO_KMS_AUTO_ENCRYPTION", "on");
         }
         return variables;

@@ -69,8 +69,8 @@ final class ProtocolRows {
     private static Turn.Cost getBySwift(Workload load) throws Exception {
         Swift swift = Swift.logIn(load.turn);
         String bucket = load.filledBucket();
-        return load.turn.timeRepeated(
-                () -> load.each(number -> load.check(number, swift.get(bucket + "/" + key(number)))));
+        return load.turn.timeRepeated(() ->
+                load.each(number -> load.check(number, swift.get(bucket + "/" + key(number)))));
     }
 
     private static Turn.Cost listBySwift(Workload load) throws Exception {
@@ -99,15 +99,15 @@ final class ProtocolRows {
             return operator.command("delivery link %s /", bucket).path("url").asString();
         });
         Http http = Http.of(load.turn);
-        return load.turn.timeRepeated(
-                () -> load.each(number -> load.check(number, http.get(link + key(number), Map.of()))));
+        return load.turn.timeRepeated(() ->
+                load.each(number -> load.check(number, http.get(link + key(number), Map.of()))));
     }
 
     private static Turn.Cost putBySftp(Workload load) throws Exception {
         String bucket = load.newBucket();
         String commands = IntStream.range(0, Math.ceilDiv(load.input.count(), RandomFiles.IN_FOLDER))
-                .mapToObj(folder -> "mkdir /%2$s/%3$d\nput %1$s/%3$d/* /%2$s/%3$d/\n"
-                        .formatted(load.directory, bucket, folder))
+                .mapToObj(folder ->
+                        "mkdir /%2$s/%3$d\nput %1$s/%3$d/* /%2$s/%3$d/\n".formatted(load.directory, bucket, folder))
                 .collect(Collectors.joining());
         Turn.Cost cost = timeSftp(load.turn, commands);
         load.check(bucket);

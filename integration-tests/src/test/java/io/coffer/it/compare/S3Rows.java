@@ -144,7 +144,8 @@ final class S3Rows {
             load.put(bucket, number, _ -> {});
             load.s3.putObjectRetention(put -> put.bucket(bucket)
                     .key(key(number))
-                    .retention(lock -> lock.mode(ObjectLockRetentionMode.COMPLIANCE).retainUntilDate(until)));
+                    .retention(lock ->
+                            lock.mode(ObjectLockRetentionMode.COMPLIANCE).retainUntilDate(until)));
         }));
         load.each(number -> {
             var read = load.s3.getObject(get -> get.bucket(bucket).key(key(number)));
@@ -188,7 +189,10 @@ final class S3Rows {
             file.skipNBytes(offset);
             String etag = load.s3
                     .uploadPart(
-                            put -> put.bucket(bucket).key(key(number)).uploadId(upload).partNumber(part + 1),
+                            put -> put.bucket(bucket)
+                                    .key(key(number))
+                                    .uploadId(upload)
+                                    .partNumber(part + 1),
                             RequestBody.fromInputStream(file, Math.min(PART_BYTES, load.input.bytes() - offset)))
                     .eTag();
             return CompletedPart.builder().partNumber(part + 1).eTag(etag).build();

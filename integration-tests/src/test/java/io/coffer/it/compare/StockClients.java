@@ -61,7 +61,8 @@ final class StockClients {
         return turn -> {
             int mebibytes = turn.scaled(4096);
             turn.begin("aws s3 cp of %,d MiB, upload, MiB".formatted(mebibytes));
-            Path source = RandomFiles.directory(turn.testbed, "aws", 1, (long) mebibytes * MIB).resolve("0/0");
+            Path source = RandomFiles.directory(turn.testbed, "aws", 1, (long) mebibytes * MIB)
+                    .resolve("0/0");
             String target = "s3://" + newBucket(turn) + "/large";
             Map<String, String> variables = variables(turn);
             variables.put("AWS_CA_BUNDLE", turn.testbed.certificate().toString());

@@ -101,7 +101,8 @@ final class Table {
         StringBuilder text = new StringBuilder();
         parts.forEach((part, lines) -> {
             boolean divides = columns.size() == 2 && part != Part.SHARES;
-            text.append("| %s | %s |%s\n".formatted(part.heading, String.join(" | ", columns), divides ? " Ratio |" : ""));
+            text.append(
+                    "| %s | %s |%s\n".formatted(part.heading, String.join(" | ", columns), divides ? " Ratio |" : ""));
             text.append("| --- ".repeat(columns.size() + (divides ? 2 : 1))).append("|\n");
             lines.forEach((line, cells) -> {
                 text.append("| ").append(line);

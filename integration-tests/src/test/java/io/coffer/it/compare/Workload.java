@@ -32,8 +32,8 @@ final class Workload implements SdkAutoCloseable {
     Workload(Turn turn, Input input) throws Exception {
         this.turn = turn;
         this.input = input;
-        directory = RandomFiles.directory(
-                turn.testbed, input.count() + "x" + input.bytes(), input.count(), input.bytes());
+        directory =
+                RandomFiles.directory(turn.testbed, input.count() + "x" + input.bytes(), input.count(), input.bytes());
         checksums = new long[input.count()];
         for (int number = 0; number < checksums.length; number++) {
             checksums[number] = checksum(Files.newInputStream(file(number)));
@@ -47,7 +47,10 @@ final class Workload implements SdkAutoCloseable {
 
     /** In the order of a listing. */
     List<String> keys() {
-        return IntStream.range(0, input.count()).mapToObj(Workload::key).sorted().toList();
+        return IntStream.range(0, input.count())
+                .mapToObj(Workload::key)
+                .sorted()
+                .toList();
     }
 
     Path file(int number) {
@@ -95,8 +98,7 @@ final class Workload implements SdkAutoCloseable {
     }
 
     void put(String bucket, int number, Consumer<PutObjectRequest.Builder> options) {
-        s3.putObject(
-                put -> options.accept(put.bucket(bucket).key(key(number))), RequestBody.fromFile(file(number)));
+        s3.putObject(put -> options.accept(put.bucket(bucket).key(key(number))), RequestBody.fromFile(file(number)));
     }
 
     /** Reads all objects of a bucket, and compares them with their files. */

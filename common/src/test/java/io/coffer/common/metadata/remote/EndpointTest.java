@@ -56,7 +56,8 @@ final class EndpointTest {
                 new GroupTime());
         try {
             Channel channel = Objects.requireNonNull(endpoint.begin()).channel();
-            assertThatThrownBy(() -> MetadataGrpc.newBlockingStub(channel).heartbeat(HeartbeatRequest.getDefaultInstance()))
+            assertThatThrownBy(() ->
+                            MetadataGrpc.newBlockingStub(channel).heartbeat(HeartbeatRequest.getDefaultInstance()))
                     .hasMessage("UNAVAILABLE: it doesn't answer");
             awaitUsable(endpoint, false);
             awaitUsable(endpoint, true);

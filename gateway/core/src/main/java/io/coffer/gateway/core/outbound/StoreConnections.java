@@ -148,8 +148,7 @@ public final class StoreConnections implements SdkHttpClient {
         }
         long length =
                 head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(-1L);
-        request.contentStreamProvider()
-                .ifPresent(body -> call.setEntity(entity(body.newStream(), length)));
+        request.contentStreamProvider().ifPresent(body -> call.setEntity(entity(body.newStream(), length)));
         HttpClientContext context = context(target, proxy, secure);
         ClassicHttpResponse response;
         try {

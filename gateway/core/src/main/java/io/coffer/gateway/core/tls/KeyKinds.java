@@ -29,6 +29,7 @@ final class KeyKinds {
         } else if (kind.equals("RSA") || kind.equals("EdDSA")) {
             return;
         }
-        throw new IOException("the certificate's key is for " + kind + ", but clients need RSA, or ECDSA with P-256, P-384 or P-521");
+        throw new IOException(
+                "the certificate's key is for " + kind + ", but clients need RSA, or ECDSA with P-256, P-384 or P-521");
     }
 }

@@ -307,7 +307,9 @@ public final class TlsIdentity implements TlsSource {
             }
             context = builder.build();
         } catch (IllegalArgumentException | IOException e) {
-            String advice = KeyMatch.parse(key) == null ? " The key must be in PEM and have no password: convert it with 'openssl pkey -in KEY -out plain.key'" : "";
+            String advice = KeyMatch.parse(key) == null
+                    ? " The key must be in PEM and have no password: convert it with 'openssl pkey -in KEY -out plain.key'"
+                    : "";
             throw new IOException("no usable certificate and key: " + e.getMessage() + advice, e);
         }
         try {

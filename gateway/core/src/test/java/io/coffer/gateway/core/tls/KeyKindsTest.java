@@ -31,7 +31,8 @@ final class KeyKindsTest {
         X500Name name = new X500Name("CN=s3.example.test");
         Date time = Date.from(Instant.EPOCH);
         byte[] certificate = new JcaX509v3CertificateBuilder(name, BigInteger.ONE, time, time, name, keys.getPublic())
-                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys("EC", "").getPrivate()))
+                .build(new JcaContentSignerBuilder("SHA256withECDSA")
+                        .build(keys("EC", "").getPrivate()))
                 .getEncoded();
         return new TlsIdentity(
                 SelfSignedCertificate.pem("CERTIFICATE", certificate),
@@ -45,8 +46,13 @@ final class KeyKindsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RSASSA-PSS,'',RSASSA-PSS", "EC,brainpoolP256r1,the curve brainpoolP256r1", "EC,secp256k1,the curve secp256k1"})
+    @CsvSource({
+        "RSASSA-PSS,'',RSASSA-PSS",
+        "EC,brainpoolP256r1,the curve brainpoolP256r1",
+        "EC,secp256k1,the curve secp256k1"
+    })
     void aKindWithWhichEveryHandshakeWouldFailIsNamed(String algorithm, String curve, String named) throws Exception {
-        assertThatThrownBy(identity(algorithm, curve)::requireUsable).hasMessageContaining("is for " + named + ", but clients need RSA");
+        assertThatThrownBy(identity(algorithm, curve)::requireUsable)
+                .hasMessageContaining("is for " + named + ", but clients need RSA");
     }
 }

@@ -271,12 +271,13 @@ final class Draft {
         long end = end(part);
         load(part, end);
         String id = upload();
-        String etag = translate(() -> uploading().uploadPart(
-                        send -> send.bucket(path.bucket())
-                                .key(path.key())
-                                .uploadId(id)
-                                .partNumber(part + 1),
-                        body(start, end)))
+        String etag = translate(() -> uploading()
+                        .uploadPart(
+                                send -> send.bucket(path.bucket())
+                                        .key(path.key())
+                                        .uploadId(id)
+                                        .partNumber(part + 1),
+                                body(start, end)))
                 .eTag();
         sent.put(part, new Sent(etag, end, end));
         drop(start, end);
@@ -321,13 +322,14 @@ final class Draft {
             for (int part = 0; grid.start(part) < size; part++) {
                 load(part, size);
             }
-            return translate(() -> uploading().putObject(
-                            object -> object.bucket(path.bucket())
-                                    .key(path.key())
-                                    .contentType(ContentTypes.guess(path.key()))
-                                    .metadata(FileTimes.metadata(time))
-                                    .overrideConfiguration(condition::addTo),
-                            body(0, size)))
+            return translate(() -> uploading()
+                            .putObject(
+                                    object -> object.bucket(path.bucket())
+                                            .key(path.key())
+                                            .contentType(ContentTypes.guess(path.key()))
+                                            .metadata(FileTimes.metadata(time))
+                                            .overrideConfiguration(condition::addTo),
+                                    body(0, size)))
                     .eTag();
         }
         List<CompletedPart> parts = sendRest();

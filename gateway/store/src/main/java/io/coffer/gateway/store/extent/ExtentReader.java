@@ -109,9 +109,15 @@ public final class ExtentReader {
             return null;
         }
         // Other entries of a pack may be plaintext.
-        boolean isCiphertext = keys != null && first.of().packing() == null && keys.isSecret(first.of().seal());
+        boolean isCiphertext = keys != null
+                && first.of().packing() == null
+                && keys.isSecret(first.of().seal());
         return new ExtentRuns(
-                reads, first.of(), inVolume(volume, first), order(map, volume, first.of(), steadyTurn(volume, first)), isCiphertext);
+                reads,
+                first.of(),
+                inVolume(volume, first),
+                order(map, volume, first.of(), steadyTurn(volume, first)),
+                isCiphertext);
     }
 
     /** The longest round trip to the places that a range's slice is read from, or zero if all are near. */

@@ -35,7 +35,8 @@ public final class ExtentRuns implements AutoCloseable {
      * @param order all places of the volume, the most promising first
      * @param isCiphertext whether the bytes need no TLS, because their encryption hides and authenticates them
      */
-    ExtentRuns(ChunkReads reads, ExtentSlice slice, ChunkRange first, List<ReadOrder.Copy> order, boolean isCiphertext) {
+    ExtentRuns(
+            ChunkReads reads, ExtentSlice slice, ChunkRange first, List<ReadOrder.Copy> order, boolean isCiphertext) {
         ProtectionScheme scheme = first.volume().scheme();
         boolean copies = scheme.layout() instanceof ProtectionScheme.Replicated;
         this.reads = reads;

@@ -1,8 +1,8 @@
 package io.coffer.gateway.store.extent;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;

@@ -24,7 +24,8 @@ final class FullLeaders {
         Shortage shortage = shortages.merge(
                 group,
                 new Shortage(nowNanos, nowNanos),
-                (old, fresh) -> nowNanos - old.lastNanos() > PAUSE_NANOS ? fresh : new Shortage(old.firstNanos(), nowNanos));
+                (old, fresh) ->
+                        nowNanos - old.lastNanos() > PAUSE_NANOS ? fresh : new Shortage(old.firstNanos(), nowNanos));
         return nowNanos - shortage.firstNanos() < HAND_OVER_NANOS;
     }
 }

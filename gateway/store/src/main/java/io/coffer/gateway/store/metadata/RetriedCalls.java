@@ -114,7 +114,8 @@ final class RetriedCalls implements Measured {
                 boolean catchingUp =
                         e.refusal() == Refusal.SPLITTING || e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
                 pause = e.refusal() == Refusal.SPLITTING ? SPLIT_PAUSE : pause;
-                boolean last = !catchingUp && !awaitsHandOver(group, e) || left.minus(pause).isNegative();
+                boolean last = !catchingUp && !awaitsHandOver(group, e)
+                        || left.minus(pause).isNegative();
                 // Callers undo their work after a refusal, so none is reported if an attempt may have been committed.
                 // A deposed leader may refuse, for its version, a command that its successor has committed.
                 if (last && (catchingUp || inDoubt && e.refusal().leavesEarlierAttemptsInDoubt())) {

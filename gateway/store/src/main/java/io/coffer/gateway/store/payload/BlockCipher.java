@@ -37,7 +37,8 @@ final class BlockCipher {
     void apply(CipherLease lease, int block, ByteBuffer from, ByteBuffer into) throws GeneralSecurityException {
 
         if (!from.isDirect() || !into.isDirect()) {
-            throw new IllegalArgumentException("for a heap buffer, Conscrypt allocates direct memory that only a collection frees");
+            throw new IllegalArgumentException(
+                    "for a heap buffer, Conscrypt allocates direct memory that only a collection frees");
         }
         ByteBuffer.wrap(nonce).putInt(Integer.BYTES, block);
         lease.begin(mode, key.secret(), nonce, runLength).doFinal(from, into);

@@ -165,7 +165,9 @@ class TransferQueueTest {
         letQueuedTimePass();
         download.resume();
 
-        assertThat(impatient.metrics().value("coffer.admission.running")).as("it still takes turns").isOne();
+        assertThat(impatient.metrics().value("coffer.admission.running"))
+                .as("it still takes turns")
+                .isOne();
         assertThat(impatient.metrics().value("coffer.admission.refused")).isZero();
         download.pause();
     }

@@ -147,9 +147,11 @@ class MetadataServiceTest {
 
     @Test
     void aRequestWaitsWhileALeaderWithAFullDiskHandsItsGroupOver() {
-        client.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE)).times(1));
+        client.intercept(
+                Interceptor.failing(new RefusedException(Refusal.NO_SPACE)).times(1));
 
-        RequestDeadline.during(() -> assertThatCode(() -> service.submit(new ClusterCommand.DeleteToken("k"))).doesNotThrowAnyException());
+        RequestDeadline.during(() -> assertThatCode(() -> service.submit(new ClusterCommand.DeleteToken("k")))
+                .doesNotThrowAnyException());
 
         assertThat(requests()).hasSize(2).containsOnly(requests().getFirst());
     }

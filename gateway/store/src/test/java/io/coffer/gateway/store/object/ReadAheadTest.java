@@ -371,14 +371,26 @@ class ReadAheadTest extends ObjectDataFixture {
 
     @ParameterizedTest
     @CsvSource({"true,false,false,true", "false,false,false,false", "true,true,false,false", "true,false,true,false"})
-    void onlyAnExtentThatIsWhollyUnderASecretKeyMayTravelWithoutTls(boolean sealed, boolean packed, boolean renewed, boolean isCiphertext) throws Exception {
+    void onlyAnExtentThatIsWhollyUnderASecretKeyMayTravelWithoutTls(
+            boolean sealed, boolean packed, boolean renewed, boolean isCiphertext) throws Exception {
         encrypted = sealed;
         given("replica-3", 3 * PIECE, 4 * PIECE);
         members.forEach(member -> store.sendRuns.add(member.disk()));
         ExtentSlice own = slices.getFirst();
-        DataKeys keys = new DataKeys(name -> new WrappingKey(name, new byte[DataKey.BYTES], "", renewed ? name.version() + 1 : 0));
+        DataKeys keys = new DataKeys(
+                name -> new WrappingKey(name, new byte[DataKey.BYTES], "", renewed ? name.version() + 1 : 0));
         Packing packing = packed ? new Packing((int) own.extentLength(), 0, own.origin()) : null;
-        ExtentSlice slice = new ExtentSlice(own.extent(), own.volume(), own.owner(), own.extentLength(), 0, own.length(), own.seal(), null, 0, packing);
+        ExtentSlice slice = new ExtentSlice(
+                own.extent(),
+                own.volume(),
+                own.owner(),
+                own.extentLength(),
+                0,
+                own.length(),
+                own.seal(),
+                null,
+                0,
+                packing);
 
         Client client = new Client();
         try (S3Response.Body body =
