@@ -16,7 +16,7 @@ import java.util.List;
  * @param maxConnections the limit of open connections. A further client replaces the connection that has been idle longest, and is refused if none is
  *     idle
  * @param maxRequests the limit of concurrent requests, beyond which further ones wait. Uploads that are still arriving have a separate
- *     limit of the same size, and downloads one of twice the size
+ *     limit of the same size, and downloads one of twice the size, beyond which they get SlowDown
  * @param proxies addresses and ranges, such as {@code 10.1.0.0/16}, of load balancers that use the PROXY protocol. See
  *     docs/deploy/configure.md#behind-a-load-balancer
  * @param corsOrigins origins that may use buckets without CORS rules, with any method and header. Each may contain one {@code *}. See
