@@ -30,6 +30,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
@@ -73,6 +74,8 @@ final class NodeConnectionsTest {
         return serve(credentials, new HealthGrpc.HealthImplBase() {
             @Override
             public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> out) {
+                // Otherwise a write throws if the server has noticed the end before the client.
+                ((ServerCallStreamObserver<HealthCheckResponse>) out).setOnCancelHandler(() -> {});
                 watchers.add(out);
                 out.onNext(RESPONSE);
             }
