@@ -50,8 +50,13 @@ public record Folders(S3Client s3, String bucket) {
 
     /** A sender that may not list a folder can still find its files. */
     public Optional<FileEntry> find(String path) throws FileException {
+        return find(path, true);
+    }
+
+    /** @param mayBeFolder false if the caller has just seen that no key lies below the path */
+    public Optional<FileEntry> find(String path, boolean mayBeFolder) throws FileException {
         try {
-            if (isFolder(path)) {
+            if (mayBeFolder && isFolder(path)) {
                 return Optional.of(FileEntry.ofFolder(nameOf(path)));
             }
         } catch (FileException e) {
@@ -64,8 +69,12 @@ public record Folders(S3Client s3, String bucket) {
 
     /** Also finds a large object of Swift, as listings show it. That can be renamed, replaced and deleted, but must not be opened. */
     public Optional<FileEntry> findName(String path) throws FileException {
+        return findName(path, true);
+    }
+
+    public Optional<FileEntry> findName(String path, boolean mayBeFolder) throws FileException {
         try {
-            return find(path);
+            return find(path, mayBeFolder);
         } catch (FileException e) {
             if (!e.isOfSegmentedFile()) {
                 throw e;

@@ -17,6 +17,7 @@ import io.coffer.gateway.store.object.Replacements.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,6 +70,8 @@ final class Target {
     private static Target find(Login login, SftpPath path, boolean readable) throws FileException {
         AtomicReference<@Nullable Found> found = new AtomicReference<>();
         Variation noting = new Variation("", "", (request, operation) -> {
+            Optional.ofNullable(request.authorizedBucket())
+                    .ifPresent(bucket -> login.probe().visited(path.bucket(), bucket));
             S3Response response = operation.run();
             ObjectVersion version = request.notes().version();
             if (version != null && request.identity() instanceof Identity.Signed sender) {
@@ -77,7 +80,11 @@ final class Target {
             return response;
         });
         Folders folders = new Folders(login.clients().apply(noting), path.bucket());
-        FileEntry stored = (readable ? folders.find(path.key()) : folders.findName(path.key())).orElse(null);
+        boolean mayBeFolder = login.probe().mayBeFolder(login.parts().objects().list(), path);
+        FileEntry stored = (readable
+                        ? folders.find(path.key(), mayBeFolder)
+                        : folders.findName(path.key(), mayBeFolder))
+                .orElse(null);
         Found file = found.get();
         Target target = new Target(
                 login, stored == null || file == null ? stored : stored.at(FileTimes.of(file.version())), file, false);

@@ -110,6 +110,24 @@ class SftpUploadsTest {
                         FileException.class, e -> assertThat(e.reason()).isEqualTo(reason));
     }
 
+    @Test
+    void aSessionSeesTheFoldersThatOthersCreateEvenInABucketThatWasCreatedAgain() throws Exception {
+        SftpFiles files = ann();
+        assertThat(files.describe(FILE).folder()).isFalse();
+
+        s3.ok("PUT", "/box/file/inside", "");
+        assertThat(files.describe(FILE).folder()).isTrue();
+
+        s3.ok("DELETE", "/box/file/inside", "");
+        assertThat(files.describe(FILE).folder()).isFalse();
+
+        s3.ok("DELETE", "/box/file", "");
+        s3.ok("DELETE", "/box", "");
+        s3.ok("PUT", "/box", "");
+        s3.ok("PUT", "/box/new/inside", "");
+        assertThat(files.describe(NEW).folder()).isTrue();
+    }
+
     private void limit(long bytes, long objects) throws Exception {
         InstantSource clock = () -> Instant.ofEpochMilli(store.now());
         MetadataService metadata =
