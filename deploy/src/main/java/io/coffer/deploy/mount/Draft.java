@@ -132,7 +132,7 @@ final class Draft implements AutoCloseable {
     private UploadRoom.Condition condition() {
         return file.isStored()
                 ? new UploadRoom.Condition(kept > 0 || waiting ? file.version().etag() : null, null, true)
-                : new UploadRoom.Condition(null, waiting ? "*" : null, false);
+                : waiting ? UploadRoom.Condition.NEW : UploadRoom.Condition.NONE;
     }
 
     void write(long offset, ByteBuffer data) throws IOException {

@@ -33,14 +33,21 @@ final class Names {
         try (Held _ = Held.paths(folder)) {
             String path = vacate(folder, name);
             Folders folders = folder.export.folders();
-            if (folders.find(path).isPresent()) {
+            if (tree.mayHave(folder, name) && folders.find(path).isPresent()) {
                 throw exists(folder);
             }
             UploadRoom room = new UploadRoom(folders);
-            if (!atOnce) {
-                room.require(path, UploadRoom.Condition.NONE, 0, false, 0);
+            String etag = "";
+            try {
+                // Both calls also refuse a file that another client has stored since the folder was listed.
+                if (atOnce) {
+                    etag = putEmpty(folders, path);
+                } else {
+                    room.require(path, UploadRoom.Condition.NEW, 0, false, 0);
+                }
+            } catch (FileException e) {
+                throw e.reason() == Reason.CHANGED ? exists(folder) : e;
             }
-            String etag = atOnce ? putEmpty(folder, path) : "";
             Inode file = tree.adopt(folder, new FileEntry(name, false, 0, tree.now(), etag));
             try (Held _ = Held.of(file.lock)) {
                 if (!atOnce) {
@@ -53,21 +60,16 @@ final class Names {
         }
     }
 
-    private String putEmpty(Inode folder, String path) throws FileException {
-        Folders folders = folder.export.folders();
-        try {
-            return translate(() -> folders.s3()
-                            .putObject(
-                                    put -> put.bucket(folders.bucket())
-                                            .key(path)
-                                            .contentType(ContentTypes.guess(path))
-                                            .contentMD5(Folders.EMPTY_MD5)
-                                            .ifNoneMatch("*"),
-                                    RequestBody.empty()))
-                    .eTag();
-        } catch (FileException e) {
-            throw e.reason() == Reason.CHANGED ? exists(folder) : e;
-        }
+    private static String putEmpty(Folders folders, String path) throws FileException {
+        return translate(() -> folders.s3()
+                        .putObject(
+                                put -> put.bucket(folders.bucket())
+                                        .key(path)
+                                        .contentType(ContentTypes.guess(path))
+                                        .contentMD5(Folders.EMPTY_MD5)
+                                        .ifNoneMatch("*"),
+                                RequestBody.empty()))
+                .eTag();
     }
 
     Inode makeFolder(Inode folder, String name) throws IOException {

@@ -169,6 +169,12 @@ final class Tree {
         }
     }
 
+    /** False if a fresh listing of the folder lacks the name. */
+    boolean mayHave(Inode folder, String name) {
+        Listing listing = fresh(folder);
+        return listing == null || listing.get(name) != null;
+    }
+
     String pathOf(Inode folder, String name) throws FileException {
         folder.requireAlive();
         String path = folder.pathOf(name);

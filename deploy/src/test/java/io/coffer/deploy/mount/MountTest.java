@@ -100,6 +100,23 @@ final class MountTest {
     }
 
     @Test
+    void aFreshListingSparesACreationItsLookupAndStillProtectsTheFileOfAnotherClient() throws IOException {
+        for (boolean atOnce : List.of(false, true)) {
+            m.pass(EXPIRY);
+            List<String> before = m.list(m.top);
+            m.calls.clear();
+            m.contents.commit(m.names.create(m.top, "own-" + atOnce, atOnce).file());
+            assertThat(m.calls).hasSize(atOnce ? 1 : 2);
+
+            String name = "foreign-" + atOnce;
+            m.put(name, "theirs");
+            assertThat(before).doesNotContain(name);
+            refused(Reason.EXISTS, () -> m.names.create(m.top, name, atOnce));
+            assertThat(m.get(name)).isEqualTo("theirs");
+        }
+    }
+
+    @Test
     void aNewFileShowsInTheShareAtOnceAndInTheBucketWithItsCommit() throws IOException {
         Inode file = create(m.top, "new.txt");
         m.write(file, 6, "world");

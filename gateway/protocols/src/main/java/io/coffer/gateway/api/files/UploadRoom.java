@@ -26,6 +26,7 @@ public final class UploadRoom {
     public record Condition(
             @Nullable String ifMatch, @Nullable String ifNoneMatch, boolean keeps) {
         public static final Condition NONE = new Condition(null, null, false);
+        public static final Condition NEW = new Condition(null, "*", false);
 
         /** Adds the headers to a request that checks, begins or commits the write. */
         public void addTo(AwsRequestOverrideConfiguration.Builder request) {
