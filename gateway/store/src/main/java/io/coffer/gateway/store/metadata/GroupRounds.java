@@ -16,6 +16,7 @@ import java.util.List;
 public final class GroupRounds implements Step {
 
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
+    private static final Duration AFTER_PROGRESS = Duration.ofMillis(100);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
     private final GroupRotation rotation = new GroupRotation();
@@ -25,6 +26,7 @@ public final class GroupRounds implements Step {
 
     private String problem = "";
     private boolean hasFailed;
+    private boolean hasProgressed;
 
     /** The groups that may have work; none to skip the round. */
     @FunctionalInterface
@@ -48,6 +50,7 @@ public final class GroupRounds implements Step {
         hasFailed = false;
         if (round.isEmpty()) {
             problem = "";
+            hasProgressed = false;
             List<GroupId> all = groups.get();
             // A skipped round must not make the rotation forget the busy groups.
             if (!all.isEmpty()) {
@@ -82,6 +85,15 @@ public final class GroupRounds implements Step {
         round.add(step);
     }
 
+    /** Notes that work has left a queue. More may have joined it meanwhile, so the next round follows soon. */
+    public void progressed() {
+        hasProgressed = true;
+    }
+
+    Duration pause() {
+        return !problem.isEmpty() ? AFTER_FAILURE : hasProgressed ? AFTER_PROGRESS : BETWEEN_ROUNDS;
+    }
+
     public void fail(Exception cause) {
         if (!Refusals.isAfterSplit(cause)) {
             fail(String.valueOf(cause.getMessage()));
@@ -104,7 +116,7 @@ public final class GroupRounds implements Step {
                         kind,
                         this,
                         () -> round.isEmpty() ? AFTER_FAILURE : Duration.ZERO,
-                        () -> problem.isEmpty() ? BETWEEN_ROUNDS : AFTER_FAILURE)
+                        this::pause)
                 .firstAfter(BETWEEN_ROUNDS);
     }
 }

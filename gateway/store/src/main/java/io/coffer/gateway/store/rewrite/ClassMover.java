@@ -64,6 +64,7 @@ public final class ClassMover implements Step {
     private final boolean isForLocks;
     private final ArchiveWaits waits;
     private final ArchiveMoves archiveMoves;
+    private boolean hasWrittenDisks;
 
     /**
      * The position of the walk through the runs of a key.
@@ -88,13 +89,16 @@ public final class ClassMover implements Step {
             return rounds.job(JobKind.TIER_LOCKS).resting(1);
         }
         Pace pace = new Pace(metadata::routedCalls, Ticker.SYSTEM);
-        // Most of a step is spent waiting for the remote, so it rests less than a conversion does.
+        // A move to a remote mostly waits for it. Only a move between the cluster's own disks competes with the clients.
         return rounds.job(JobKind.TIER_MOVES)
-                .resting(() -> rounds.hasFailed() ? REST_AFTER_FAILURE : Math.min(1, pace.restFactor()));
+                .resting(() -> rounds.hasFailed()
+                        ? REST_AFTER_FAILURE
+                        : Math.min(hasWrittenDisks ? 1 : 0, pace.restFactor()));
     }
 
     @Override
     public Progress run() throws Exception {
+        hasWrittenDisks = false;
         return rounds.run();
     }
 
@@ -276,6 +280,8 @@ public final class ClassMover implements Step {
                 moved.waiting().forEach((key, millis) -> waiting.merge(key, millis, Math::min));
                 RunRewriter.Result result = moved.result();
                 rewrites.movedBytes.add(result.bytes());
+                hasWrittenDisks |= result.bytes() > 0
+                        && runs.getKey().filter(wanted -> wanted.id().isTier()).isEmpty();
                 failed.addAll(result.failed());
                 problem = result.problem();
             } catch (JobException e) {
@@ -313,6 +319,7 @@ public final class ClassMover implements Step {
     private void finish(GroupId group, List<Revisit> moves) throws RefusedException, RequestException {
         if (!moves.isEmpty()) {
             metadata.submit(group, new TierCommand.FinishMoves(moves, isForLocks));
+            rounds.progressed();
         }
     }
 }

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.remote.RemoteException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ public final class OwnedTier {
     private static final Logger LOG = LoggerFactory.getLogger(OwnedTier.class);
 
     private static final int DELETIONS_AT_A_TIME = 8;
+    private static final int KEPT_BYTES = 256 << 10;
 
     private final VolumeId id;
     private final String remoteClass;
@@ -68,12 +71,13 @@ public final class OwnedTier {
             TierLock lock,
             ExtentCopier.Commit commit)
             throws ChunkException, RemoteException, RefusedException, RequestException {
-        String md5 = digest(object, source);
+        Supplier<InputStream> bytes = encoded(object, source);
+        String md5 = digest(bytes);
         boolean mayCount = false;
         try {
             bucket.put(
                     object.name(),
-                    new TierBucket.Content(object.size(), md5, () -> object.encode(source), remoteClass, notes));
+                    new TierBucket.Content(object.size(), md5, bytes, remoteClass, notes));
             counts.written.add(object.length());
             if (!StorageClass.Tier.isArchiveClass(remoteClass)) {
                 object.read(bucket, object.length() - 1, 1);
@@ -101,17 +105,34 @@ public final class OwnedTier {
         }
     }
 
-    private static String digest(TierObject object, TierObject.Source source) throws ChunkException {
+    /** The digest must precede the bytes, so a long object is read twice. A short one is kept in memory. */
+    private static Supplier<InputStream> encoded(TierObject object, TierObject.Source source) throws ChunkException {
+        if (object.length() > KEPT_BYTES) {
+            return () -> object.encode(source);
+        }
+        try (InputStream stream = object.encode(source)) {
+            byte[] bytes = stream.readNBytes((int) object.size());
+            return () -> new ByteArrayInputStream(bytes);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static ChunkException unreadable(IOException e) {
+        return e instanceof ChunkException chunk
+                ? chunk
+                : new ChunkException(ChunkError.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+    }
+
+    private static String digest(Supplier<InputStream> encoded) throws ChunkException {
         Checksummer md5 = Md5.newChecksummer();
         byte[] piece = new byte[TierObject.BLOCK];
-        try (InputStream bytes = object.encode(source)) {
+        try (InputStream bytes = encoded.get()) {
             for (int count = bytes.read(piece); count >= 0; count = bytes.read(piece)) {
                 md5.update(ByteBuffer.wrap(piece, 0, count));
             }
         } catch (IOException e) {
-            throw e instanceof ChunkException chunk
-                    ? chunk
-                    : new ChunkException(ChunkError.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            throw unreadable(e);
         }
         return Base64.getEncoder().encodeToString(md5.digest());
     }

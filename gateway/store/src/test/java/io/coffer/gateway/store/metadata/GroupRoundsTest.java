@@ -8,6 +8,7 @@ import io.coffer.common.job.JobException;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,21 @@ final class GroupRoundsTest {
         do {
             progress = rounds.run();
         } while (progress == Step.Progress.MORE);
+    }
+
+    @Test
+    void onlyARoundThatHasFinishedWorkIsSoonFollowedByTheNext() throws Exception {
+        ofFirstGroup = Refusal.WRONG_PARTITION;
+        round();
+        Duration idle = rounds.pause();
+
+        rounds.run();
+        rounds.progressed();
+        round();
+        assertThat(rounds.pause()).isLessThan(idle);
+
+        round();
+        assertThat(rounds.pause()).isEqualTo(idle);
     }
 
     @Test
