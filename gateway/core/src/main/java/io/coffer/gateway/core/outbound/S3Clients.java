@@ -9,6 +9,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.internal.http.timers.ApiCallTimeoutTracker;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
@@ -31,6 +32,12 @@ public final class S3Clients {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration FIRST_THROTTLED_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+
+    static {
+        // If this class is first loaded during a call, compiled code that handles the call's exception on a virtual
+        // thread can miss its deoptimization (JDK-8389310), and then throws an IncompatibleClassChangeError.
+        Class<?> _ = ApiCallTimeoutTracker.class;
+    }
 
     private S3Clients() {}
 
