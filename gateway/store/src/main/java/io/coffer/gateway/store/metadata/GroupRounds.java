@@ -112,11 +112,7 @@ public final class GroupRounds implements Step {
 
     /** A job that begins a round every few seconds. */
     public Job job(JobKind kind) {
-        return Job.of(
-                        kind,
-                        this,
-                        () -> round.isEmpty() ? AFTER_FAILURE : Duration.ZERO,
-                        this::pause)
+        return Job.of(kind, this, () -> round.isEmpty() ? AFTER_FAILURE : Duration.ZERO, this::pause)
                 .firstAfter(BETWEEN_ROUNDS);
     }
 }

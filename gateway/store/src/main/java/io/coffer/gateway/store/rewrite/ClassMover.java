@@ -89,11 +89,10 @@ public final class ClassMover implements Step {
             return rounds.job(JobKind.TIER_LOCKS).resting(1);
         }
         Pace pace = new Pace(metadata::routedCalls, Ticker.SYSTEM);
-        // A move to a remote mostly waits for it. Only a move between the cluster's own disks competes with the clients.
+        // A move to a remote mostly waits. Only a move to the cluster's own disks competes with the clients.
         return rounds.job(JobKind.TIER_MOVES)
-                .resting(() -> rounds.hasFailed()
-                        ? REST_AFTER_FAILURE
-                        : Math.min(hasWrittenDisks ? 1 : 0, pace.restFactor()));
+                .resting(() ->
+                        rounds.hasFailed() ? REST_AFTER_FAILURE : Math.min(hasWrittenDisks ? 1 : 0, pace.restFactor()));
     }
 
     @Override

@@ -75,9 +75,7 @@ public final class OwnedTier {
         String md5 = digest(bytes);
         boolean mayCount = false;
         try {
-            bucket.put(
-                    object.name(),
-                    new TierBucket.Content(object.size(), md5, bytes, remoteClass, notes));
+            bucket.put(object.name(), new TierBucket.Content(object.size(), md5, bytes, remoteClass, notes));
             counts.written.add(object.length());
             if (!StorageClass.Tier.isArchiveClass(remoteClass)) {
                 object.read(bucket, object.length() - 1, 1);
