@@ -26,6 +26,7 @@ const CERTIFICATES = { label: t.open.certificates, path: "/system/certificates" 
 const EVENTS = { label: t.open.events, path: "/events" };
 const REPLICATION = { label: t.open.replication, path: "/replication" };
 const TIERS = { label: t.open.tiers, path: "/tiers" };
+const SLOW_REQUESTS = { label: t.open.slowRequests, path: "/requests/slow" };
 const JOBS = { label: t.open.jobs, path: "/system/jobs" };
 
 /** The pages on which the remedies are applied. All other alarms concern the hardware. */
@@ -47,10 +48,13 @@ const PAGES: Partial<Record<Cause["kind"], typeof HARDWARE>> = {
   NO_BACKUP: BACKUPS,
   NO_DISK_BACKUP: BACKUPS,
   ORPHANS_HELD: JOBS,
+  QUOTA_EXCEEDED: { label: t.open.quotas, path: "/quotas" },
   QUOTA_NEARLY_FULL: { label: t.open.quotas, path: "/quotas" },
   RECOVERY_KEY_UNCONFIRMED: BACKUPS,
   RENEWAL_STUCK: { label: t.open.security, path: "/security" },
   REPLICATION_LEAVES_SITES: REPLICATION,
+  REQUESTS_DELAYED: SLOW_REQUESTS,
+  REQUESTS_SLOW: SLOW_REQUESTS,
   ROOT_KEY_UNUSABLE: JOBS,
   SHARED_ADDRESS_CONFLICT: { ...HARDWARE, path: "/hardware/nodes" },
   SHARED_ADDRESS_UNHELD: { ...HARDWARE, path: "/hardware/nodes" },

@@ -47,7 +47,7 @@ function judge(health: Health, recovered: boolean): [tone: keyof typeof ICONS, h
 
 /** Whether the store depends on one disk, or on one of several hosts. */
 const isExposed = ({ domain, failures, present }: Level) =>
-  failures === 0 && (domain === "disk" || (domain === "host" && present > 1));
+  failures === 0 && (domain.endsWith("disk") || (domain === "host" && present > 1));
 
 /**
  * The state of the store and its alarms, from the same answer as the header's badge.
@@ -71,6 +71,8 @@ export function Verdict({ page = "/", children }: { page?: string; children?: (h
   const Icon = ICONS[tone];
   const notices = health.notices.filter((notice) => pageOf(notice).path.startsWith(page));
   const levels = health.tolerance.filter(isNamed).filter(({ present }) => detail && present > 1);
+  const hasSystemDisks = health.tolerance.some(({ domain }) => domain === "system disk");
+  const reasons = new Set(levels.map(({ reason }) => reason).filter(Boolean));
   return (
     <>
       <Paper component="section" aria-label={t.verdict} withBorder className="verdict" data-tone={tone}>
@@ -78,11 +80,16 @@ export function Verdict({ page = "/", children }: { page?: string; children?: (h
         <div role="status">
           <p className="headline">{headline}</p>
           <Text mt={2}>{detail}</Text>
+          {reasons.size > 0 && (
+            <Text mt={2} size="sm" c="dimmed">
+              {[...reasons].join(" ")}
+            </Text>
+          )}
         </div>
         <dl>
           {levels.map(({ domain, failures, present }) => (
             <div key={domain}>
-              <dt>{t.domains[domain]}</dt>
+              <dt>{domain === "disk" && hasSystemDisks ? t.dataDrives : t.domains[domain]}</dt>
               <dd>{t.mayFail(failures, present)}</dd>
             </div>
           ))}

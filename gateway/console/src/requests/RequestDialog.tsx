@@ -3,7 +3,7 @@ import { Link } from "react-router";
 import type { Schema } from "../api/admin";
 import { given } from "../audit/RecordDialog";
 import { t as audit } from "../audit/texts";
-import { bytes, decimal, exactTime } from "../language/format";
+import { bytes, decimal, exactTime, percent } from "../language/format";
 import { Dialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
 import { address } from "../ui/useParameter";
@@ -19,6 +19,18 @@ export const isRefused = ({ why, status }: Request) => why !== "" && !ROUTINE.in
 
 export const took = ({ millis }: Request) =>
   millis < 1000 ? `${decimal(millis)}\u00a0ms` : `${decimal(millis / 1000)}\u00a0s`;
+
+const PHASES = ["client", "admission", "limit", "metadata", "disks", "tier", "gateway"] as const;
+
+/** The parties that have taken at least a tenth of a request's time, the slowest first. */
+export function timeSpent({ timeSpent: spent }: Request): string {
+  if (!spent) return "";
+  const all = PHASES.reduce((sum, phase) => sum + spent[phase], 0);
+  return PHASES.filter((phase) => spent[phase] > all / 10)
+    .sort((one, other) => spent[other] - spent[one])
+    .map((phase) => `${percent(spent[phase] / all)} ${t.phases[phase]}`)
+    .join(", ");
+}
 
 /** The operation's name, or the method if the request was refused before it was identified. */
 export const operationOf = ({ operation, method }: Request) => (operation === "None" ? method : operation);
@@ -44,6 +56,8 @@ export function RequestDialog({ request, onClose }: { request: Request; onClose:
             [audit.reason, request.why],
             [audit.time, exactTime(request.time)],
             [t.duration, took(request)],
+            [t.timeSpent, timeSpent(request)],
+            [t.slowestDisk, request.timeSpent?.slowestDisk ?? ""],
             [audit.target, request.target],
             [audit.account, request.account],
             [audit.principal, request.principal],

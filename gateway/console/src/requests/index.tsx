@@ -18,7 +18,7 @@ import { Empty } from "../ui/Empty";
 import { Page } from "../ui/Page";
 import { address, useParameter } from "../ui/useParameter";
 import { State } from "../ui/values";
-import { operationOf, type Request, RequestDialog, Status, took } from "./RequestDialog";
+import { operationOf, type Request, RequestDialog, Status, timeSpent, took } from "./RequestDialog";
 import { t } from "./texts";
 
 type Kind = keyof typeof t.kinds;
@@ -88,6 +88,7 @@ function columns(kind: Kind, show: (request: Request) => void): Column<Request>[
   const measures: Column<Request>[] = [
     bytesColumn(t.size, (request) => request.receivedBytes + request.sentBytes, { wideOnly: true }),
     numberColumn(t.duration, (row) => row.millis, { wideOnly: kind !== "slow", cell: took }),
+    ...(kind === "slow" ? [textColumn(t.timeSpent, timeSpent, { wideOnly: true })] : []),
   ];
   return [
     {

@@ -81,6 +81,7 @@ const groups: Section[][] = [
     { title: t.activity, icon: Activity, places: [
       place("/audit", t.auditLog, "operate/audit", lazy(() => import("../audit")), "SearchAuditLog"),
       place("/requests", t.requests, "operate/logs#recent-requests", lazy(() => import("../requests")), "ListRequests"),
+      place("/top", t.top, "operate/slow-requests#who-causes-the-load", lazy(() => import("../top")), "GetTop"),
       place("/system/jobs", t.jobs, "reference/jobs", framed(() => import("../system/Jobs"), "Jobs"), "ListJobs"),
     ] },
   ],

@@ -27,6 +27,7 @@ export const FIGURE_COLUMNS: Column<Row>[] = [
   numberColumn(t.objects, (row) => row.objects, WIDE),
   numberColumn(t.requests, requestsOf, WIDE),
   ...TRAFFIC.map((way) => bytesColumn<Row>(t.direction[way], (row) => row[way], WIDE)),
+  numberColumn(t.errors, (row) => row.errors, { ...WIDE, width: 90 }),
 ];
 
 /** Leads to the report on a row's tenant, account or bucket, for the same period. */

@@ -28,13 +28,15 @@ export const de: typeof en = {
   getStarted: "Erste Schritte",
   survives: {
     disk: any("eine beliebige Platte", "Platten"),
+    "system disk": any("eine beliebige Systemplatte", "Systemplatten"),
     host: any("ein beliebiger Host", "Hosts"),
     rack: any("ein beliebiges Rack", "Racks"),
     site: any("ein beliebiger Standort", "Standorte"),
   },
   nextStopsStore: "Ein weiterer Ausfall kann den Speicher anhalten",
   nextLosesObjects: "Ein weiterer Ausfall kann Objekte unlesbar machen",
-  domains: { disk: "Platten", host: "Hosts", rack: "Racks", site: "Standorte" },
+  dataDrives: "Datenplatten",
+  domains: { disk: "Platten", "system disk": "Systemplatten", host: "Hosts", rack: "Racks", site: "Standorte" },
   mayFail: (failures, present) =>
     `${count(failures)} von ${count(present)} ${failures === 1 ? "darf" : "dürfen"} ausfallen`,
   capacity: "Kapazität",

@@ -72,6 +72,7 @@ export const de: typeof en = {
     "/people/check": "warum verweigert",
     "/security": "zweiter Faktor Freigaben Härtung",
     "/audit": "Verlauf Protokoll Anmeldungen",
+    "/top": "Last aktivste wer Clients Schlüssel Adressen Latenz",
     "/requests": "abgelehnt langsam Fehler",
     "/system/jobs": "Aufgaben Hintergrund",
     "/hardware": "Knoten Platten Festplatten Laufwerke Wartung Reparatur",

@@ -70,6 +70,7 @@ export const en = {
     "/people/check": "why denied simulate",
     "/security": "mfa 2fa totp second factor approvals hardening safeguards",
     "/audit": "history logs who sign-ins logins",
+    "/top": "load busiest who clients keys addresses latency",
     "/requests": "refused denied slow errors trace",
     "/system/jobs": "tasks background",
     "/hardware": "hosts nodes servers disks drives drain replace maintenance repair rebalance",

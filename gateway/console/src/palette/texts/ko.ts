@@ -72,6 +72,7 @@ export const ko: typeof en = {
     "/people/check": "거부 이유",
     "/security": "2단계 인증 승인 강화",
     "/audit": "기록 로그인",
+    "/top": "부하 클라이언트 키 주소 지연 시간",
     "/requests": "거부 느린 오류 추적",
     "/system/jobs": "백그라운드",
     "/hardware": "호스트 노드 서버 디스크 유지 보수 교체",

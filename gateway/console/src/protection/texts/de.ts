@@ -86,6 +86,7 @@ export const de: typeof en = {
     site: "Standorte",
     rack: "Racks",
     host: "Hosts",
+    "system disk": "Systemplatten",
     node: "Knoten",
     disk: "Platten",
   },

@@ -84,6 +84,7 @@ export const en = {
     site: "Sites",
     rack: "Racks",
     host: "Hosts",
+    "system disk": "System disks",
     node: "Nodes",
     disk: "Disks",
   },

@@ -86,6 +86,7 @@ export const ko: typeof en = {
     site: "사이트",
     rack: "랙",
     host: "호스트",
+    "system disk": "시스템 디스크",
     node: "노드",
     disk: "디스크",
   },

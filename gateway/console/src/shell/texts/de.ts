@@ -26,6 +26,7 @@ export const de: typeof en = {
   tiers: "Tiering",
   replication: "Replikation",
   protection: "Redundanz",
+  top: "Rangliste",
   requests: "Anfragen",
   pair: "Zweiter Standort",
   encryptionKeys: "Hauptschlüssel",

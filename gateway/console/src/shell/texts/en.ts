@@ -24,6 +24,7 @@ export const en = {
   tiers: "Tiering",
   replication: "Replication",
   protection: "Protection",
+  top: "Top",
   requests: "Requests",
   pair: "Second site",
   encryptionKeys: "Master keys",

@@ -26,6 +26,7 @@ export const ko: typeof en = {
   tiers: "계층화",
   replication: "복제",
   protection: "보호 정책",
+  top: "순위",
   requests: "요청",
   pair: "두 번째 사이트",
   encryptionKeys: "마스터 키",

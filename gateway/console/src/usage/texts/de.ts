@@ -14,6 +14,7 @@ export const de: typeof en = {
   removeFilter: "Diesen Filter entfernen",
   level: { tenant: "Mandant", account: "Konto", bucket: "Bucket" },
   levels: { tenant: "Mandanten", account: "Konten", bucket: "Buckets" },
+  errors: "Fehler",
   withoutTenant: "Ohne Mandant",
   items: {
     storage: "Speicher",

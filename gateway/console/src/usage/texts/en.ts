@@ -12,6 +12,7 @@ export const en = {
   removeFilter: "Remove this filter",
   level: { tenant: "Tenant", account: "Account", bucket: "Bucket" },
   levels: { tenant: "Tenants", account: "Accounts", bucket: "Buckets" },
+  errors: "Errors",
   withoutTenant: "Without a tenant",
   items: {
     storage: "Storage",

@@ -14,6 +14,7 @@ export const ko: typeof en = {
   removeFilter: "이 필터 제거",
   level: { tenant: "테넌트", account: "계정", bucket: "버킷" },
   levels: { tenant: "테넌트", account: "계정", bucket: "버킷" },
+  errors: "오류",
   withoutTenant: "테넌트 없음",
   items: {
     storage: "스토리지",

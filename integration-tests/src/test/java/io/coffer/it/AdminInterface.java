@@ -18,6 +18,11 @@ public final class AdminInterface {
         return get(admin, "status");
     }
 
+    /** The result of {@code coffer admin health}. */
+    public static JsonNode health(URI admin) throws IOException {
+        return get(admin, "health");
+    }
+
     /** The items of a {@code list} command, which must fit into one page. */
     static JsonNode list(URI admin, String collection) throws IOException {
         JsonNode page = get(admin, collection);

@@ -198,30 +198,39 @@ public final class HostNetwork implements Hosts {
 
     /** Makes what the host sends slow. */
     public void slow(int host, int kilobitsPerSecond) throws IOException {
+        throttle(namespace(host), cable(host), kilobitsPerSecond);
+    }
+
+    /** Makes what the host receives slow. */
+    public void slowIncoming(int host, int kilobitsPerSecond) throws IOException {
+        throttle(name, "p" + host, kilobitsPerSecond);
+    }
+
+    private static void throttle(String namespace, String device, int kilobitsPerSecond) throws IOException {
         in(
-                namespace(host),
-                "tc",
-                "qdisc",
-                "replace",
-                "dev",
-                cable(host),
-                "root",
-                "tbf",
-                "rate",
-                kilobitsPerSecond + "kbit",
-                "burst",
-                "16kb",
-                "latency",
-                "400ms");
+                namespace,
+                "tc qdisc replace dev %s root tbf rate %dkbit burst 16kb latency 400ms"
+                        .formatted(device, kilobitsPerSecond)
+                        .split(" "));
+    }
+
+    /** Gives a host the address of another number, which no host may have. */
+    public void renumber(int host, int number) throws IOException {
+        in(namespace(host), "ip", "-4", "address", "flush", "dev", cable(host));
+        in(namespace(host), "ip", "address", "add", address(number) + "/24", "dev", cable(host));
     }
 
     /** Undoes whatever was done to a host's cable. */
     public void heal(int host) throws IOException {
         in(namespace(host), "iptables", "-F");
-        new ProcessBuilder(join(on(host), "tc", "qdisc", "del", "dev", cable(host), "root"))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        for (List<String> command : List.of(
+                join(on(host), "tc", "qdisc", "del", "dev", cable(host), "root"),
+                join(onSwitch(), "tc", "qdisc", "del", "dev", "p" + host, "root"))) {
+            new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        }
         in(name, "ip", "link", "set", "p" + host, "up");
     }
 

@@ -85,6 +85,7 @@ final class ArchitectureTest {
             "health uses domain",
             "health uses durability",
             "health uses history",
+            "health uses inspect",
             "health uses renewal",
             "host uses health", // A drain is forecast from the reports of the dataservers.
             "recovery uses delivery", // An undeletion must not publish a bucket through its delivery host.

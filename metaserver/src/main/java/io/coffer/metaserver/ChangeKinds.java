@@ -24,6 +24,7 @@ final class ChangeKinds {
             ValueNames.DRIVE_HISTORY,
             ValueNames.ALARM_LEDGER,
             ValueNames.ALARM_ONSETS,
+            ValueNames.BOTTLENECKS,
             ValueNames.BACKUP_MARKS,
             ValueNames.DISK_BACKUP,
             ValueNames.RENAME_HOLD);

@@ -332,6 +332,25 @@ public record ClusterMap(
         return disk != null && disk.isNearlyFull();
     }
 
+    /** A disk as commands name it, which is {@code HOST:PATH} in a cluster, or its id if it is not on the map. */
+    public String label(DiskId id) {
+        Disk disk = disks.get(id);
+        Node node = disk == null ? null : nodes.get(disk.node());
+        if (disk == null || node == null) {
+            return id.toString();
+        }
+        // A single node has no name, and keeps its chunks in a subdirectory of the path that the operator mounts.
+        return node.name().isEmpty() ? disk.path().replaceFirst("/disk$", "") : hostName(node.id()) + ":" + disk.path();
+    }
+
+    /** The last part of a node's location, or else its label. */
+    public String hostName(NodeId id) {
+        Node node = nodes.get(id);
+        String host =
+                node == null ? "" : node.location().substring(node.location().lastIndexOf('/') + 1);
+        return host.isEmpty() ? label(id) : host;
+    }
+
     /** The label of a node, or its id if it is not on the map. */
     public String label(NodeId id) {
         Node node = nodes.get(id);

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  *
  * @param volumes all volumes
  * @param healthy volumes whose members all answer and need no {@linkplain #needsRepair repair}
- * @param degraded volumes that are not healthy, but have a write quorum of fully readable slots
+ * @param degraded volumes that are not healthy, but {@linkplain #hasQuorum have a write quorum}
  * @param atRisk volumes without that quorum whose data are still readable
  * @param unavailable volumes whose data are unreadable, or whose absent disks may have the only chunks of some extents
  * @param membersBehind members that may lack chunks, apart from that backlog
@@ -33,7 +33,7 @@ public record RepairStatus(
             }
             if (isHealthy(map, volume)) {
                 healthy++;
-            } else if (volume.scheme().isWriteQuorum(readableSlots(map, volume))) {
+            } else if (hasQuorum(map, volume)) {
                 degraded++;
             } else if (isReadable(map, volume)) {
                 atRisk++;
@@ -56,6 +56,24 @@ public record RepairStatus(
                         volume.slots(member -> map.answers(member.location())
                                 && (member.behindSinceMillis() > Member.BEHIND_AT_ANY_AGE
                                         || hasBothDisks(map, member))));
+    }
+
+    /** Whether every acknowledged extent of a volume is on a write quorum of members that answer. */
+    public static boolean hasQuorum(ClusterMap map, Volume volume) {
+        return volume.scheme().isWriteQuorum(readableSlots(map, volume)) || hasLostNothing(map, volume);
+    }
+
+    /**
+     * Whether all members answer and still have the chunks that they have acknowledged, as after a restart of the whole cluster. They may be behind, but
+     * each extent was acknowledged by a write quorum of them, which is more than a read needs.
+     */
+    public static boolean hasLostNothing(ClusterMap map, Volume volume) {
+        ProtectionScheme scheme = volume.scheme();
+        return !(scheme instanceof PerSiteScheme)
+                && scheme.writeQuorum() > scheme.readQuorum()
+                && volume.members().stream()
+                        .allMatch(member -> map.answers(member.location())
+                                && (member.isCurrent() || member.behindSinceMillis() > Member.BEHIND_AT_ANY_AGE));
     }
 
     /** Whether all members of a volume answer and need no repair. */

@@ -26,6 +26,8 @@ public enum JobKind {
     /** It is late two intervals of the [schedule](docs/operate/backup.md#schedule-backups) after the newest backup. */
     BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),
     BACKUP_TARGETS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks whether backup targets are still fit."),
+    BOTTLENECKS(
+            Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Looks for the cause while a gateway's requests stay slow."),
     BUCKET_PURGE(
             Ownership.LEADER,
             Pause.ALLOWED,

@@ -56,6 +56,8 @@ public final class ValueNames {
     public static final String PLAINTEXT_TRACES = listed("plaintext-traces");
     public static final String ALARM_LEDGER = listed("alarm-ledger/");
     public static final String ALARM_ONSETS = listed("alarm-onsets");
+    public static final String BOTTLENECKS = listed("bottlenecks");
+    public static final String QUOTA_REFUSALS = listed("quota-refusals");
     public static final String WINDOW_INCIDENTS = listed("window-incidents");
     public static final String SAFEGUARDS = listed("safeguards");
     public static final String APPROVALS_SINCE = listed("approvals-since");

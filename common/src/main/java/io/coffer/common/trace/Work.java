@@ -10,7 +10,7 @@ import org.slf4j.MDC;
  * @param request the id that the client of the request was told; empty for work that no client asked for
  * @param span the parent of this work's spans; null if it is not traced
  */
-public record Work(String request, @Nullable TraceParent span) {
+public record Work(String request, @Nullable TraceParent span, Timing timing) {
     /** The key of the request id in the logging context, as the log's format names it. */
     public static final String LOG_KEY = "request";
 
@@ -30,7 +30,12 @@ public record Work(String request, @Nullable TraceParent span) {
 
     private static final Scope UNCHANGED = () -> {};
 
-    /** Work that isn't traced. */
+    /** Work that isn't timed. */
+    public Work(String request, @Nullable TraceParent span) {
+        this(request, span, Timing.NONE);
+    }
+
+    /** Work that is neither traced nor timed. */
     public Work(String request) {
         this(request, null);
     }
@@ -49,7 +54,7 @@ public record Work(String request, @Nullable TraceParent span) {
     /** The same work inside a span. */
     public Work in(Span inner) {
         TraceParent link = inner.link();
-        return link == null ? this : new Work(request, link);
+        return link == null ? this : new Work(request, link, timing);
     }
 
     private static boolean isId(String text) {

@@ -44,6 +44,7 @@ public enum HeapShare {
     TIER_VERSIONS(0.25, 0.5, 2, 3),
     EVENT_MARKS(0.25, 0.5, 2, 2),
     TRACED_REQUESTS(0.5, 4, 4, 4),
+    LOAD_RANKINGS(0.5, 2, 10, 10),
     LOCAL_CHUNK_PLACES(0.5, 4, 4, 4),
 
     LOSS_SEARCH(1, 8, 48, 48),

@@ -70,7 +70,7 @@ public record DiskOptions(
         return Math.max(usual, SegmentHeader.RECORDS_START + recordBytes + RecordLayout.ALIGNMENT);
     }
 
-    long reserveBytes(long diskBytes) {
+    public long reserveBytes(long diskBytes) {
         if (reserveBytes >= 0) {
             return reserveBytes;
         }

@@ -4,6 +4,8 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.DataserverConfig;
@@ -29,6 +31,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
@@ -40,6 +43,9 @@ import picocli.CommandLine.Option;
 
 /** {@code coffer node}, {@code metaserver}, {@code dataserver} and {@code gateway}: one process of a cluster, until it is told to stop. */
 public final class RoleCommands {
+    private static final String NAME_TAKEN =
+            "If this host has started from an old image of its system disk, that image is outdated: reinstall the host, and run a new join line on it. Otherwise give it another name";
+
     private static final int DONE = 0;
     private static final int FAILED = 1;
     private static final int WRONG_USAGE = 2;
@@ -110,6 +116,10 @@ public final class RoleCommands {
                 try {
                     serve(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal), signal);
                 } catch (StartException | IOException e) {
+                    if (isNameTaken(e)) {
+                        Journal.printError(e.getMessage() + ". " + NAME_TAKEN);
+                        return RemovedNodeExit.EXIT_CODE;
+                    }
                     if (!removal.tellIfCauseOf(e)) {
                         Journal.printError(e.getMessage());
                         return FAILED;
@@ -118,6 +128,13 @@ public final class RoleCommands {
                 signal.awaitEnd();
                 return DONE;
             }
+        }
+
+        /** No restart can change that, but unlike a removed node this one keeps its keys and data. */
+        private static boolean isNameTaken(Exception failure) {
+            return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(cause -> cause instanceof RefusedException refused
+                            && refused.detail().startsWith(RegisterNode.NAME_TAKEN));
         }
 
         private void serve(C config, ProcessEnvironment environment, StopSignal signal)

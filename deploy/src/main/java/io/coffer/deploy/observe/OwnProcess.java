@@ -41,6 +41,11 @@ public final class OwnProcess implements ProcessView {
         return metrics.neighbour(node).map(other -> other::scrape);
     }
 
+    @Override
+    public ProcessorUse measureProcessors() {
+        return ProcessorMeter.measure();
+    }
+
     private static String version() {
         Runtime runtime = Runtime.getRuntime();
         return String.join(

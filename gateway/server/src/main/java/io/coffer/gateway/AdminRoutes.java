@@ -114,7 +114,15 @@ final class AdminRoutes {
         routes.addAll(SessionRoutes.of(
                 admin, routes, access.federation, access.browsers, access.addresses, features.branding));
         routes.addAll(StorageRoutes.of(
-                admin, reach, store.objects, store.keys, features.rewraps, delivery, store.tiers, routes));
+                admin,
+                reach,
+                store.objects,
+                store.keys,
+                features.rewraps,
+                delivery,
+                store.tiers,
+                features.health,
+                routes));
         routes.addAll(ProfileRoutes.of(admin, reach));
         routes.addAll(RateLimitRoutes.of(admin, reach, features.rateLimits, features.rateShares));
         routes.addAll(QuotaRoutes.of(admin, reach, features.quotas));
@@ -138,7 +146,7 @@ final class AdminRoutes {
         routes.addAll(AdoptionRoutes.of(admin, reach, store.remotes, features.adoptions));
         routes.addAll(TierRoutes.of(admin, reach, store.remotes, features.replications, store.tiers));
         routes.addAll(PairRoutes.of(store.remotes, features.pairs));
-        routes.addAll(InspectionRoutes.of(admin, reach, features.inspection));
+        routes.addAll(InspectionRoutes.of(admin, reach, features.inspection, features.load));
         routes.addAll(SupportRoutes.of(admin, routes, features.inspection, settings.version()));
         routes.addAll(ClusterRoutes.of(
                 admin, own, features.verifier, features.backups, features.inspection.peers(), features.health));

@@ -103,6 +103,7 @@ final class ApiLayer {
         observers = request -> {
             parts.observer().answered(request);
             traffic.answered(request);
+            features.load.answered(request);
         };
         ids = new RequestIds(parts.clock(), parts.random());
         metering = new Metering(
@@ -237,7 +238,7 @@ final class ApiLayer {
     /** The space on the disks that get a bucket's uploads, which its default storage class may choose. */
     private UsableSpace spaceOf(Bucket bucket) throws RequestException {
         String policy = new NewObjectClasses(store.tiers.classes(), store.documents).usualPolicy(bucket);
-        return UsableSpace.of(store.maps.get(), store.writer.policyOf(bucket.withPolicy(policy)));
+        return UsableSpace.forClients(store.maps.get(), store.writer.policyOf(bucket.withPolicy(policy)));
     }
 
     private SwiftService swift() {

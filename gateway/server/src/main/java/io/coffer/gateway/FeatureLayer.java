@@ -41,6 +41,8 @@ import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inspect.ScrapeTargets;
 import io.coffer.gateway.feature.inspect.ScrapeToken;
 import io.coffer.gateway.feature.inspect.Scrapes;
+import io.coffer.gateway.feature.inspect.load.BottleneckWatch;
+import io.coffer.gateway.feature.inspect.load.Load;
 import io.coffer.gateway.feature.inventory.Inventories;
 import io.coffer.gateway.feature.quota.QuotaSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
@@ -86,6 +88,8 @@ final class FeatureLayer implements Measured {
     final Acme acme;
     final AddressWatch sharedAddresses;
     final Inspection inspection;
+    final Load load;
+    final BottleneckWatch bottlenecks;
     final Scrapes scrapes;
     final RateLimits rateLimits;
     final RateShares rateShares;
@@ -189,7 +193,11 @@ final class FeatureLayer implements Measured {
                 domains,
                 parts.outbound().configured(),
                 clock)));
-        inspection = Inspection.of(parts.local(), parts.sealer().sealer());
+        inspection = Inspection.of(parts.local(), parts.sealer().sealer(), store.maps::latest);
+        load = new Load(inspection.peers(), store.maps::latest, Ticker.SYSTEM);
+        bottlenecks = new BottleneckWatch(new BottleneckWatch.Parts(
+                load, inspection.processes(), metadata, store.maps::latest, store::disksOf, clock));
+        jobs.add(_ -> bottlenecks.job());
         store.keys.takeover().shareWith(new RootKeyPoll(parts.roots(), inspection.peers()));
         scrapes = new Scrapes(
                 new ScrapeToken(metadata, parts.sealer().sealer(), clock),
@@ -272,7 +280,8 @@ final class FeatureLayer implements Measured {
                 new CertificateInventory(
                         metadata, domains, parts.authority(), parts.sealer().sealer()::key),
                 history,
-                quotaSurvey::atSoftLevel,
+                quotaSurvey::tight,
+                bottlenecks,
                 windowWatch.incidents(),
                 targets::unfit,
                 access.identities.safeguards(),

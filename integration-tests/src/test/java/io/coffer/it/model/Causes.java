@@ -1,10 +1,11 @@
 package io.coffer.it.model;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Compares the causes in a report of health with its single alarms. */
+/** Compares the causes in a report of health with its single alarms, and the phases of requests with their times. */
 final class Causes {
     private Causes() {}
 
@@ -27,6 +28,23 @@ final class Causes {
         return Stream.concat(hidden, Stream.concat(invented, baseless))
                 .map(problem -> Finding.of(Promise.ALARMS, problem + ", in " + health))
                 .toList();
+    }
+
+    /** A few requests may have paused just before or after their phases. */
+    static Optional<Finding> unexplainedTime(JsonNode requests) {
+        List<JsonNode> unexplained = requests.valueStream()
+                .filter(request -> {
+                    double phases = request.path("timeSpent")
+                            .valueStream()
+                            .filter(JsonNode::isNumber)
+                            .mapToDouble(JsonNode::asDouble)
+                            .sum();
+                    return Math.abs(phases - request.path("millis").asDouble()) > 5 + phases / 20;
+                })
+                .toList();
+        return unexplained.size() > 2 + requests.size() / 4
+                ? Optional.of(Finding.of(Promise.ALARMS, "the phases do not add up to the times of " + unexplained))
+                : Optional.empty();
     }
 
     /** An alarm that names the fault itself is not among its consequences. */

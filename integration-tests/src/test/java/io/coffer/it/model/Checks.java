@@ -406,6 +406,7 @@ final class Checks {
 
     private void causes(Observation observed) {
         Causes.contradictions(store.get("health")).forEach(scene::report);
+        Causes.unexplainedTime(store.get("requests").path("items")).ifPresent(scene::report);
     }
 
     /** Returns the versions whose bytes a remote tier has lost. */

@@ -47,7 +47,8 @@ enum Promise {
     USAGE("The usage is that of the stored versions"),
     /** It names exactly the versions that cannot be read, and leaves no tier unchecked. */
     VERIFY("Verification reports a loss exactly when there is one"),
-    ALARMS("Every alarm is listed under a cause, and the causes claim no other alarms"),
+    ALARMS(
+            "Every alarm is listed under a cause, the causes claim no other alarms, and the phases of a request add up to its time"),
     JOBS("Once the faults have ended, background work finishes and the store is healthy"),
     /** Plaintext in a remote tier stays there. */
     ENCRYPTION("After an upgrade, every old object on the disks is encrypted"),

@@ -59,7 +59,7 @@ class BackupDirectoryIT {
             restart(host);
             assertThat(host.attempt("coffer admin backup now").code()).isOne();
             assertThat(host.sh("coffer admin status"))
-                    .containsPattern("disk backup +(current|being written), on 1 disk");
+                    .containsPattern("metadata on disks +(current|being written), on 1 disk");
 
             assertThat(host.sh("journalctl")).doesNotContain(key);
             assertThat(host.attempt("grep -r %s /var/lib/coffer /disks".formatted(key))

@@ -103,7 +103,8 @@ public final class SystemdHost implements AutoCloseable {
                 "--capability=CAP_NET_ADMIN");
     }
 
-    private void start() throws IOException, InterruptedException {
+    /** Boots a host that is off. */
+    void start() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("unshare", "--mount", "sh", "-c", bootScript(), "boot"));
         command.addAll(List.of(tree.toString(), directory.toString()));
         command.addAll(options);

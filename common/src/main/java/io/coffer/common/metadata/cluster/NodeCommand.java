@@ -20,7 +20,10 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
      * Adds a node, or takes over its new addresses at its start: it is UP then, and keeps its drain, maintenance and departure. INVALID_ARGUMENT when
      * another node has the name and does not yield it, or when the node had another role.
      */
-    record RegisterNode(Node node) implements NodeCommand<Reply.Done> {}
+    record RegisterNode(Node node) implements NodeCommand<Reply.Done> {
+        /** Begins the refusal of a node whose name another one has. */
+        public static final String NAME_TAKEN = "another node is called ";
+    }
 
     /** Sets a node's state, which the leader derives from its heartbeats. LOST ends its maintenance. NO_SUCH_NODE. */
     record SetNodeState(NodeId node, Node.State state) implements NodeCommand<Reply.Done> {}

@@ -47,6 +47,7 @@ import io.coffer.deploy.cli.admin.monitoring.LogLevelCommand;
 import io.coffer.deploy.cli.admin.monitoring.ScrapeConfigCommand;
 import io.coffer.deploy.cli.admin.monitoring.StatusCommand;
 import io.coffer.deploy.cli.admin.monitoring.SupportCommand;
+import io.coffer.deploy.cli.admin.monitoring.TopCommand;
 import io.coffer.deploy.cli.admin.monitoring.TraceCommand;
 import io.coffer.deploy.cli.admin.monitoring.WhoamiCommand;
 import io.coffer.deploy.cli.admin.protection.BackupCommand;
@@ -106,6 +107,7 @@ public final class AdminCommand extends Invocation implements Callable<Integer> 
                     ConfigCommand.class,
                     JobCommand.class,
                     InspectionCommands.Requests.class,
+                    TopCommand.class,
                     TraceCommand.class,
                     InspectionCommands.Audit.class,
                     LogLevelCommand.class,

@@ -14,10 +14,12 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.unit.DataSize;
+import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.deploy.role.DefaultPolicy;
 import io.coffer.gateway.feature.durability.Losses;
 import io.coffer.gateway.feature.durability.ProtectionPlan;
 import io.coffer.gateway.feature.durability.SmallClassNotes;
+import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.store.placement.Overflow;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,9 @@ import java.util.stream.Stream;
 /**
  * The capacity and fault tolerance of a cluster whose hosts all have the disks of the first.
  *
- * @param diskLosses the disks that may fail at once while everything stays readable
+ * @param usableBytes the figure that the status of the new cluster will show
+ * @param diskLosses the data drives that may fail at once while everything stays readable
+ * @param systemDiskLosses the same for the disks of the metadata
  * @param hostLosses the same for hosts
  * @param policy the default policy, which keeps small objects on flash if there is enough
  * @param smallBytes the capacity of its class for small objects
@@ -37,10 +41,13 @@ record Forecast(
         long diskBytes,
         long usableBytes,
         int diskLosses,
+        int systemDiskLosses,
         int hostLosses,
         ProtectionPolicy policy,
         long smallBytes,
         List<String> warnings) {
+    private static final long JOURNAL_BYTES = 80L << 20;
+
     /** @throws SetupException if the cluster would be too small for the scheme */
     static Forecast of(int hosts, List<DiskSurvey.Verdict> taken, ProtectionScheme scheme) throws SetupException {
         List<Node> nodes = new ArrayList<>();
@@ -56,7 +63,7 @@ record Forecast(
                                 "",
                                 Disk.State.HEALTHY,
                                 disk.bytes(),
-                                disk.bytes())
+                                freeBytes(disk))
                         .withClass(disk.classOrDefault())
                         .withDrive(driveOf(disk)));
             }
@@ -89,13 +96,23 @@ record Forecast(
                         + plan.lacks().getFirst() + ". Change --protection or --hosts"));
         return new Forecast(
                 outlook.diskBytes(),
-                outlook.space().total(),
+                outlook.space().free(),
                 reads(outlook, "disk"),
+                reads(outlook, Tolerance.SYSTEM_DISK),
                 reads(outlook, "host"),
                 policy,
                 Overflow.room(domains, policy).total(),
                 Stream.concat(unused.stream(), SmallClassNotes.warnings(map, policy, scheme.toString()).stream())
                         .toList());
+    }
+
+    /** The space that a disk will report. A new file system takes about 2 % of its drive and a journal, and Coffer keeps a reserve. */
+    private static long freeBytes(DiskSurvey.Verdict disk) {
+        long free = disk.directory()
+                .filter(_ -> disk.device().isEmpty())
+                .map(directory -> directory.toFile().getUsableSpace())
+                .orElse(disk.bytes() / 50 * 49 - JOURNAL_BYTES);
+        return Math.max(0, free - DiskOptions.DEFAULT.reserveBytes(disk.bytes()));
     }
 
     /** Directories that share a file system fail together. */
@@ -119,6 +136,7 @@ record Forecast(
         dialogue.document()
                 .put("usableBytes", usableBytes)
                 .put("diskLosses", diskLosses)
+                .put("systemDiskLosses", systemDiskLosses)
                 .put("hostLosses", hostLosses);
         dialogue.fact(
                 "capacity",
@@ -141,11 +159,17 @@ record Forecast(
         dialogue.fact(
                 "survives",
                 "Survives",
-                diskLosses == 0
+                Math.min(diskLosses, systemDiskLosses) == 0
                         ? "no failure of a host or of a disk with metadata"
-                        : "the loss of any " + count(diskLosses, "disk")
+                        : "the loss of any " + disks()
                                 + (hostLosses == 0 ? ", but not of a host" : " or any " + count(hostLosses, "host")));
         warnings.forEach(warning -> dialogue.warn("classes", warning));
+    }
+
+    private String disks() {
+        return diskLosses == systemDiskLosses
+                ? count(diskLosses, "disk")
+                : count(diskLosses, "data drive") + " or any " + count(systemDiskLosses, "system disk");
     }
 
     private static String count(int count, String thing) {

@@ -73,7 +73,9 @@ final class CertificateSwitchTest {
             assertThat(hostKey(sftp)).isNotEqualTo(hostKey);
             await().atMost(PATIENCE).untilAsserted(() -> {
                 assertThat(file).hasContent(next);
-                assertThat(host.admin("status").out()).contains("disk backup").doesNotContain("CERTIFICATE_SWITCH_DUE");
+                assertThat(host.admin("status").out())
+                        .contains("metadata on disks")
+                        .doesNotContain("CERTIFICATE_SWITCH_DUE");
             });
             assertThat(succeed(host.admin("certificate", "switch"))).contains("Nothing was changed");
         }

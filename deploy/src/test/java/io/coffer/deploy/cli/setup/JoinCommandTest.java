@@ -41,7 +41,9 @@ final class JoinCommandTest {
             assertThat(first.admin("recovery-key", "confirm", "--key-file", key.toString())
                             .out())
                     .contains("is confirmed");
-            assertThat(first.admin("status").out()).contains("disk backup").doesNotContain("RECOVERY_KEY_UNCONFIRMED");
+            assertThat(first.admin("status").out())
+                    .contains("metadata on disks")
+                    .doesNotContain("RECOVERY_KEY_UNCONFIRMED");
             assertThat(succeed(first.setup("--yes", "--json")).has("recoveryKey"))
                     .isFalse();
 

@@ -79,7 +79,7 @@ public final class NodeRules {
             wanted = wanted.renamed(existing.name(), existing.location());
         }
         if (!wanted.name().isEmpty() && isNameTaken(tx, wanted)) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "another node is called " + wanted.name());
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, RegisterNode.NAME_TAKEN + wanted.name());
         }
         boolean draining = existing != null && existing.draining();
         long maintenance = existing == null ? 0 : existing.maintenanceUntilMillis();

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin.monitoring;
 
 import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.cli.admin.shared.ToleranceText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +43,9 @@ final class HealthText {
                 "disks",
                 "%d of %d working%s"
                         .formatted(working, disks, draining == 0 ? "" : ", " + draining + " being drained"));
+        if (!status.path("tolerance").isEmpty()) {
+            lines.put("may fail now", ToleranceText.line(status.path("tolerance")));
+        }
         space(lines, status.path("capacity"));
         for (JsonNode site : status.path("siteBacklogs")) {
             lines.put(
@@ -55,7 +59,10 @@ final class HealthText {
                     "held by " + (holders.isEmpty() ? "no host" : Table.text("holders", holders)));
         }
         lines.put(
-                "last backup", status.path("lastBackup").asString("").isEmpty() ? "none" : text(status, "lastBackup"));
+                "metadata backup",
+                status.path("lastBackup").asString("").isEmpty()
+                        ? "none outside the store"
+                        : text(status, "lastBackup"));
         diskBackup(lines, status.path("diskBackup"));
         if (status.has("encryption")) {
             lines.put("encryption", text(status.path("encryption"), "summary"));
@@ -95,18 +102,12 @@ final class HealthText {
                                 .map(JsonNode::asString)
                                 .collect(Collectors.joining(", ")));
             }
-            out.append('\n').append(Table.of(lines)).append('\n').append(tolerance(health));
+            out.append('\n').append(Table.of(lines)).append('\n').append(ToleranceText.table(health.path("tolerance")));
         }
         if (health.path("alarms").isEmpty()) {
             out.append("\nThere are no alarms.\n");
         }
         return out.append(causes(health, true)).toString();
-    }
-
-    private static String tolerance(JsonNode health) {
-        JsonNode tolerance = health.path("tolerance");
-        tolerance.forEach(row -> ((ObjectNode) row).set("toleratedFailures", row.path("failures")));
-        return Table.of(tolerance, List.of("domain", "present", "toleratedFailures"));
     }
 
     private static void space(ObjectNode lines, JsonNode capacity) {
@@ -176,7 +177,7 @@ final class HealthText {
         if (!backup.path("problem").asString("").isEmpty()) {
             facts.add("but " + text(backup, "problem"));
         }
-        lines.put("disk backup", String.join(", ", facts));
+        lines.put("metadata on disks", String.join(", ", facts));
     }
 
     private static String forecast(JsonNode capacity) {

@@ -7,17 +7,21 @@ import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PagePrinter;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.core.audit.ChainCheck;
+import io.coffer.gateway.feature.inspect.TimeSpent;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The commands that collect records from all nodes. They print what they got, and then fail if a node's records are missing. */
 public final class InspectionCommands {
@@ -48,6 +52,20 @@ public final class InspectionCommands {
             sentences.add((node.isEmpty() ? "a node" : node) + " " + REASONS.getOrDefault(reason, reason));
         }
         return String.join("; ", sentences);
+    }
+
+    /** The parties for which a request has waited, followed by the reason for any refusal. */
+    static String whySlow(JsonNode request) {
+        JsonNode spent = request.path("timeSpent");
+        return Stream.of(
+                        spent.isObject()
+                                ? JsonMapper.shared()
+                                        .treeToValue(spent, TimeSpent.class)
+                                        .describe()
+                                : "",
+                        request.path("why").asString(""))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     /** {@code coffer admin audit}. */
@@ -227,9 +245,12 @@ public final class InspectionCommands {
             try (AdminClient client = admin.client()) {
                 JsonNode list =
                         client.getWith(given("kind", kind, "text", text, "limit", Integer.toString(limit)), "requests");
+                if (!admin.printsJson() && kind.equalsIgnoreCase("slow")) {
+                    list.path("items").forEach(request -> ((ObjectNode) request).put("why", whySlow(request)));
+                }
                 admin.print(
                         list.path("items"),
-                        List.of("time", "node", "account", "operation", "target", "status", "millis", "why"));
+                        List.of("time", "node", "account", "from", "operation", "target", "status", "millis", "why"));
                 return requireComplete(list.path("omissions"));
             }
         }

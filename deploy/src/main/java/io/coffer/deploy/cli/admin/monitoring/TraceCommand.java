@@ -18,6 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** {@code coffer admin trace}. Requests go to standard output, and notes about gaps to standard error. */
 @Command(
@@ -119,7 +120,7 @@ public final class TraceCommand implements Callable<Integer> {
         return batch.path("more").asBoolean(false);
     }
 
-    private static String line(JsonNode request) {
+    private String line(JsonNode request) {
         String line = "%-24s %s %s %s %s %s %s %s ms, %s in, %s out"
                 .formatted(Stream.of(
                                 "time",
@@ -134,7 +135,7 @@ public final class TraceCommand implements Callable<Integer> {
                                 "sentBytes")
                         .map(name -> Table.text(name, request.path(name)))
                         .toArray());
-        JsonNode why = request.path("why");
+        JsonNode why = slow.isEmpty() ? request.path("why") : StringNode.valueOf(InspectionCommands.whySlow(request));
         return why.asString("").isEmpty() ? line : line + ": " + Table.text("why", why);
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin.protection;
 
 import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.cli.admin.shared.ToleranceText;
 import java.util.List;
 import java.util.StringJoiner;
 import tools.jackson.databind.JsonNode;
@@ -11,13 +12,20 @@ final class PlanText {
     private PlanText() {}
 
     static String of(JsonNode plan) {
-        StringBuilder text = new StringBuilder(
-                Table.of(((ObjectNode) plan.deepCopy()).remove(List.of("lacks", "losses", "siteLosses", "notes"))));
+        StringBuilder text = new StringBuilder(Table.of(
+                ((ObjectNode) plan.deepCopy()).remove(List.of("lacks", "losses", "siteLosses", "notes", "tolerance"))));
         if (plan.has("losses")) {
-            text.append("\nHow many domains may be lost at once, whichever they are:\n")
+            JsonNode losses = plan.path("losses").deepCopy();
+            losses.forEach(row -> ((ObjectNode) row)
+                    .put("domain", ToleranceText.name(row.path("domain").asString(""), losses)));
+            text.append("\nHow many domains of a healthy store may be lost at once, whichever they are:\n")
                     .append(Table.of(
-                            plan.path("losses"),
+                            losses,
                             List.of("domain", "present", "writes", "writesAsCopies", "reads", "rebuilds", "weakest")));
+        }
+        if (!plan.path("tolerance").isEmpty()) {
+            text.append("\nHow many may fail now, while all data of the store stay readable:\n")
+                    .append(ToleranceText.table(plan.path("tolerance")));
         }
         if (!plan.path("siteLosses").isEmpty()) {
             text.append("\nWhat continues in the other sites if one is lost:\n")

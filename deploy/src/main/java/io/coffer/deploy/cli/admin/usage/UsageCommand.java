@@ -24,7 +24,16 @@ import tools.jackson.databind.node.ArrayNode;
         description = "Show the present usage of each bucket, and the total. Its commands report on periods.")
 public final class UsageCommand extends Noun {
     private static final List<String> FIGURES = List.of(
-            "storedBytes", "keptBytes?", "objects", "reads", "writes", "lists", "deletes", "bytesIn", "bytesOut");
+            "storedBytes",
+            "keptBytes?",
+            "objects",
+            "reads",
+            "writes",
+            "lists",
+            "deletes",
+            "bytesIn",
+            "bytesOut",
+            "errors?");
 
     @Option(names = "--accounts", description = "Sum the usage by account.")
     private boolean accounts;

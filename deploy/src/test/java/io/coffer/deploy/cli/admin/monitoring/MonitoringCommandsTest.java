@@ -25,14 +25,15 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
         assertThat(out.toString()).isEqualTo("""
                 The host h is down. Reads work.
 
-                redundancy   DEGRADED
-                hosts        2 of 3 up, with 6 of 9 nodes
-                disks        4 of 6 working
-                used space   10 B of data, 190 B of other files and reserves, 100 B on silent nodes
-                free space   600 B of 900 B, for 200 B of objects
-                last backup  none
-                encryption   every object is encrypted with the built-in key
-                release      1.2.3
+                redundancy       DEGRADED
+                hosts            2 of 3 up, with 6 of 9 nodes
+                disks            4 of 6 working
+                may fail now     0 disks
+                used space       10 B of data, 190 B of other files and reserves, 100 B on silent nodes
+                free space       600 B of 900 B, for 200 B of objects
+                metadata backup  none outside the store
+                encryption       every object is encrypted with the built-in key
+                release          1.2.3
 
                 WARNING HOST_DOWN: h, since noon
                   Start it.

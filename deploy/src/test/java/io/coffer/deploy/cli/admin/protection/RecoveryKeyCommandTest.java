@@ -58,8 +58,9 @@ final class RecoveryKeyCommandTest extends AdminCommandFixture {
         assertThat(run("status")).isZero();
         assertThat(run("health")).isZero();
         assertThat(out.toString())
-                .containsPattern("disk backup +current, on 2 disks, last written noon, verified dawn\n")
-                .containsPattern("disk backup +behind since one, on 2 disks, complete until noon, not verified yet\n")
+                .containsPattern("metadata on disks +current, on 2 disks, last written noon, verified dawn\n")
+                .containsPattern(
+                        "metadata on disks +behind since one, on 2 disks, complete until noon, not verified yet\n")
                 .containsPattern("its disks +/a on h, /b on i\n");
     }
 }

@@ -113,6 +113,11 @@ public record AuditEvent(
         return EVERYDAY.contains(status);
     }
 
+    /** Whether a request with this answer was refused or has failed. */
+    public static boolean isError(int status) {
+        return status >= 400 && !isEveryday(status);
+    }
+
     public Outcome outcome() {
         if (code.isEmpty()) {
             return Outcome.SUCCEEDED;

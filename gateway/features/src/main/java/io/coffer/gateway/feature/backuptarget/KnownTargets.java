@@ -142,7 +142,7 @@ public record KnownTargets(
         if (!quotas.limits(holder).isUnlimited()) {
             return;
         }
-        UsableSpace space = UsableSpace.of(protections.currentMap(), protections.nameOf(bucket));
+        UsableSpace space = UsableSpace.forClients(protections.currentMap(), protections.nameOf(bucket));
         long free = metadata.allowances().uses(bucket).stream()
                 .mapToLong(use -> use.left().bytes())
                 .reduce(space.total() == 0 ? BLIND_QUOTA : space.free(), Math::min);

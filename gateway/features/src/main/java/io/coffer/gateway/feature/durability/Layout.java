@@ -128,6 +128,19 @@ final class Layout {
                 : groups.stream().mapToInt(List::size).min().orElse(0);
     }
 
+    /** The metaservers that are members of any group. */
+    int metadataHolders() {
+        return (int) groups.stream().flatMap(List::stream).distinct().count();
+    }
+
+    /** The metaservers that the largest group does not need. */
+    int spareMetaservers() {
+        return Math.max(
+                0,
+                (int) metaservers().count()
+                        - groups.stream().mapToInt(List::size).max().orElse(0));
+    }
+
     List<Volume> volumes(VolumeKind kind) {
         return volumes.computeIfAbsent(
                 kind,

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How many failure domains of one level may be lost at once, whichever they are.
@@ -32,7 +33,21 @@ public record Losses(
     static final String SMALL = "small objects";
     static final String METADATA = "metadata and inlined objects";
 
-    static Losses of(Layout layout, ProtectionPolicy policy, FailureDomain level) {
+    /** A cluster keeps its metadata on other disks than its data, so these have a row of their own. */
+    static List<Losses> of(Layout layout, ProtectionPolicy policy) {
+        List<Losses> rows = new ArrayList<>(List.of(of(layout, policy, FailureDomain.DISK)));
+        if (!layout.isOneProcess()) {
+            int borne = Quorum.borneByAll(layout.metadata(FailureDomain.DISK));
+            int present = layout.metadataHolders();
+            int rebuilds = Math.min(borne, layout.spareMetaservers());
+            rows.add(new Losses(Tolerance.SYSTEM_DISK, present, borne, borne, borne, rebuilds, METADATA));
+        }
+        Stream.of(FailureDomain.HOST, FailureDomain.RACK, FailureDomain.SITE)
+                .forEach(level -> rows.add(of(layout, policy, level)));
+        return rows;
+    }
+
+    private static Losses of(Layout layout, ProtectionPolicy policy, FailureDomain level) {
         Map<String, VolumeKind> kinds = new LinkedHashMap<>();
         kinds.put(LARGE, policy.kindFor(Long.MAX_VALUE));
         kinds.put(SMALL, policy.kindFor(0));
@@ -40,7 +55,9 @@ public record Losses(
         kinds.forEach((part, kind) -> parts.put(part, layout.tolerated(kind, level)));
         policy.overflowFor(policy.kindFor(0))
                 .ifPresent(overflow -> parts.merge(SMALL, layout.tolerated(overflow, level), Math::min));
-        parts.put(METADATA, Quorum.borneByAll(layout.metadata(level)));
+        if (level != FailureDomain.DISK || layout.isOneProcess()) {
+            parts.put(METADATA, Quorum.borneByAll(layout.metadata(level)));
+        }
         int reads = parts.values().stream().reduce(Integer.MAX_VALUE, Math::min);
 
         int writes = reads;

@@ -2,9 +2,9 @@ package io.coffer.gateway.feature.durability;
 
 import static io.coffer.common.text.Plural.count;
 
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.PerSiteScheme;
@@ -64,9 +64,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
             return new ProtectionPlan(lacks, Optional.empty());
         }
         VolumeKind large = policy.kindFor(Long.MAX_VALUE);
-        List<Losses> losses = Stream.of(FailureDomain.DISK, FailureDomain.HOST, FailureDomain.RACK, FailureDomain.SITE)
-                .map(level -> Losses.of(layout, policy, level))
-                .toList();
+        List<Losses> losses = Losses.of(layout, policy);
         Durability durability = Durability.of(layout, reports, policy, Losses.hasSpare(layout, large));
         return new ProtectionPlan(
                 lacks,
@@ -75,7 +73,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                         domains.within(large.filter()).serving().stream()
                                 .mapToLong(Disk::totalBytes)
                                 .sum(),
-                        UsableSpace.of(domains, large),
+                        space(domains, large, reports),
                         layout.metadataMembers(),
                         losses,
                         SiteLoss.of(layout, policy),
@@ -86,6 +84,14 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                                         SmallClassNotes.of(layout, reports, policy).stream(),
                                         notes(layout, policy, losses).stream())
                                 .toList())));
+    }
+
+    /** The disks' own reports tell their data from their other files, so an empty cluster has as much capacity as room. */
+    private static UsableSpace space(FailureDomains domains, VolumeKind large, MemberSizes reports) {
+        return UsableSpace.forClients(
+                domains,
+                large,
+                disk -> reports.status(disk.id()).map(DiskStatus::liveBytes).orElseGet(() -> UsableSpace.dataOn(disk)));
     }
 
     static String rule(FailureDomains domains, VolumeKind kind) {
@@ -125,7 +131,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                                     large.losses()));
         }
         for (Losses level : losses) {
-            if (level.rebuilds() < level.reads()) {
+            if (level.rebuilds() < level.reads() && !level.domain().equals(Tolerance.SYSTEM_DISK)) {
                 notes.add(
                         "The loss of %s may leave no place to rebuild: redundancy stays reduced until the hardware is replaced."
                                 .formatted(count(level.rebuilds() + 1, level.domain())));

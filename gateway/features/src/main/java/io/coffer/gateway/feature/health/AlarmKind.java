@@ -81,6 +81,8 @@ public enum AlarmKind {
     DISK_READ_ONLY(Severity.WARNING),
     /** A disk is [much slower than its peers](docs/operate/recover-disks.md#a-disk-is-slow). */
     DISK_SLOW(Severity.WARNING),
+    /** Requests [stay slow](docs/operate/slow-requests.md) because of a disk, a link, starved processors or the metadata. */
+    REQUESTS_SLOW(Severity.WARNING),
     /** SMART says that a [drive is failing](docs/operate/hardware.md#a-drive-is-failing). */
     DISK_FAILING(Severity.WARNING),
     /** A [power supply, fan or temperature is faulty](docs/operate/hardware.md#a-power-supply-fan-or-temperature-is-faulty). */
@@ -124,6 +126,8 @@ public enum AlarmKind {
     DISK_NEARLY_FULL(Severity.WARNING),
     /** The forecast fills the disks, or a class for large objects, within 30 days. */
     STORE_FULL_SOON(Severity.WARNING),
+    /** A [quota](docs/use/quotas.md) that an operator has set has refused a write in the last day, and still has no room for it. */
+    QUOTA_EXCEEDED(Severity.WARNING),
     /** A [quota](docs/use/quotas.md) that an operator has set has reached its soft level. */
     QUOTA_NEARLY_FULL(Severity.WARNING),
     /**
@@ -178,6 +182,8 @@ public enum AlarmKind {
      * critical while volumes are at risk.
      */
     REBUILDING(Severity.NOTICE),
+    /** Requests [stay slow](docs/operate/slow-requests.md) because of a rate limit, a rebuild, a remote tier or their client. */
+    REQUESTS_DELAYED(Severity.NOTICE),
     /** Nothing has failed, but the store depends on one disk, or on one of its several hosts. */
     NO_REDUNDANCY(Severity.NOTICE),
     /** No policy names a disk class, so its disks get no data. */

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  *
  * @param dataBytes the chunks of objects, including their redundancy
  * @param unknownBytes the used space of the disks whose nodes do not answer
- * @param usableBytes the size of the large objects that still fit under the configured protection
+ * @param usableBytes the size of the large objects that clients can still write while a host can be rebuilt
  * @param keptBytes the size of the versions that recovery windows keep, without their redundancy
  * @param growthPerDay the daily growth of the used bytes; empty while the history is too short
  * @param fullMillis when the disks will be full at that rate; 0 if not within ten years

@@ -74,7 +74,7 @@ public record ClassUse(DiskClass diskClass, List<ProtectionPolicy> policies, Cap
 
     private static long usableBytes(ClusterMap map, ProtectionPolicy policy, DiskClass diskClass) {
         return policy.largeClass().equals(diskClass)
-                ? UsableSpace.of(map, policy.name()).free()
+                ? UsableSpace.forClients(map, policy.name()).free()
                 : Overflow.room(new FailureDomains(map), policy).free();
     }
 

@@ -37,6 +37,7 @@ import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
 import io.coffer.gateway.feature.health.secrecy.Secrecy;
 import io.coffer.gateway.feature.health.window.Incidents;
 import io.coffer.gateway.feature.history.MetricHistory;
+import io.coffer.gateway.feature.inspect.load.BottleneckWatch;
 import io.coffer.gateway.feature.renewal.RenewalProgress;
 import io.coffer.gateway.feature.renewal.StoredRenewal;
 import io.coffer.gateway.store.metadata.GroupRotation;
@@ -110,7 +111,8 @@ public final class ClusterHealth implements Measured {
             BooleanSupplier isCluster,
             CertificateInventory certificates,
             MetricHistory history,
-            Supplier<List<QuotaUse>> quotasAtSoftLevel,
+            Supplier<List<QuotaUse>> tightQuotas,
+            BottleneckWatch bottlenecks,
             Incidents incidents,
             Supplier<List<TargetFitness.State>> unfitTargets,
             Safeguards safeguards,
@@ -284,13 +286,15 @@ public final class ClusterHealth implements Measured {
                         dataservers.disks(),
                         policies.isEmpty()
                                 ? 0
-                                : UsableSpace.of(map, policies.getFirst().name())
+                                : UsableSpace.forClients(
+                                                map, policies.getFirst().name())
                                         .free(),
                         keptBytes(),
                         parts.history().growthPerDay(),
                         now),
                 ClassUse.allOf(map, policies, disks, dataservers.disks(), parts.history(), now),
-                parts.quotasAtSoftLevel().get(),
+                parts.tightQuotas().get(),
+                parts.bottlenecks().current(),
                 parts.tiers().losses(),
                 parts.residency().recentlyUnallowed(),
                 SharedAddresses.stored(metadata).read().value(),

@@ -19,6 +19,7 @@ import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
 import io.coffer.gateway.feature.health.window.Incidents;
+import io.coffer.gateway.feature.inspect.load.Bottleneck;
 import io.coffer.gateway.feature.renewal.RenewalProgress;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
@@ -75,7 +76,8 @@ public record Findings(
         boolean awaitsSwitch,
         Capacity capacity,
         List<ClassUse> classes,
-        List<QuotaUse> quotasAtSoftLevel,
+        List<QuotaUse> tightQuotas,
+        List<Bottleneck> bottlenecks,
         Map<String, TierState.Losses> tierLosses,
         List<Exit> unallowedExits,
         SharedAddresses sharedAddresses,
@@ -101,6 +103,7 @@ public record Findings(
                         SafeguardAlarms.of(requests, weakenings),
                         DiskBackupAlarms.of(diskBackup, millis),
                         RenewalAlarms.of(renewal, millis),
+                        SpeedAlarms.of(this),
                         UpkeepAlarms.of(this))
                 .flatMap(List::stream)
                 .sorted(Alarm.MOST_URGENT_FIRST)

@@ -15,6 +15,7 @@ import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobStatus;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.common.repair.StandInBacklog;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.store.placement.Overflow;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +47,9 @@ final class Folding {
 
     /** The drain of a replaced host begins with a node of its successor, whose disks follow within this time. */
     private static final Duration JOINING = Duration.ofMinutes(5);
+
+    /** A job that has met an election of the metadata, as when hosts join or start, succeeds again within this time. */
+    private static final Duration ELECTION = Duration.ofMinutes(2);
 
     /** A job may fail for this long before the failure of the hardware is noticed. */
     private static final Duration DETECTION = Duration.ofMinutes(1);
@@ -158,7 +162,7 @@ final class Folding {
     }
 
     private AlarmKind stateOf(Volume volume) {
-        if (volume.scheme().isWriteQuorum(RepairStatus.readableSlots(map, volume))) {
+        if (RepairStatus.hasQuorum(map, volume)) {
             return AlarmKind.VOLUMES_DEGRADED;
         }
         return RepairStatus.isReadable(map, volume) ? AlarmKind.VOLUMES_AT_RISK : AlarmKind.VOLUMES_UNAVAILABLE;
@@ -256,9 +260,16 @@ final class Folding {
                                 .anyMatch(disk -> alarm.subject().equals("site " + map.site(disk.node()))));
             case DRAIN_BLOCKED -> ofDrain(alarm);
             case JOB_FAILING, JOB_LATE -> ofJob(alarm);
+            case REQUESTS_SLOW -> ofSlowDisk(alarm);
             case NODE_DOWN -> List.of(rebuilding);
             default -> List.of();
         };
+    }
+
+    private List<Fault> ofSlowDisk(Alarm alarm) {
+        return Stream.concat(hardware.faults.stream(), others.values().stream())
+                .filter(fault -> fault.disk != null && fault.disk.equals(alarm.disk()))
+                .toList();
     }
 
     /** The alarms of a class share one cause, unless it lacks both disks and space. */
@@ -456,6 +467,9 @@ final class Folding {
         Node node = fault.node == null ? null : map.nodes().get(fault.node);
         if (fault.kind == AlarmKind.DRAIN_BLOCKED && node != null && node.isDeparting()) {
             fault.patience = JOINING;
+        }
+        if (fault.kind == AlarmKind.JOB_FAILING && fault.problem.contains(RequestError.SERVICE_UNAVAILABLE.message())) {
+            fault.patience = ELECTION;
         }
         if (fault.subject.startsWith(ClassUse.SUBJECT)) {
             fault.hardware = true;

@@ -46,7 +46,7 @@ final class UpkeepAlarms {
         rules.exits();
         rules.events();
         rules.encryption();
-        found.quotasAtSoftLevel().forEach(rules::quota);
+        found.tightQuotas().forEach(rules::quota);
         found.outgrownBuckets().forEach(rules::outgrown);
         found.certificates().forEach(rules::certificate);
         rules.overlap();
@@ -178,17 +178,23 @@ final class UpkeepAlarms {
     /** Customers cannot raise alarms for the operators, so only the quotas that an operator has set count. */
     private void quota(QuotaUse use) {
         Quota quota = use.quota();
-        if (quota.limits().setBy() == QuotaLimits.Authority.OPERATOR) {
-            int percent = quota.limits().softPercent();
-            List<String> reached = use.reached(percent);
-            alarms.add(AlarmKind.QUOTA_NEARLY_FULL.of(
-                    quota.holder().kind() + " " + quota.name(),
-                    "The use has reached " + percent + " % of its quota of " + String.join(" and of ", reached) + "."
-                            + use.keptNote(),
-                    reached.contains(QuotaUse.ENTRIES)
-                            ? "Raise the quota, or ask its users to delete versions and delete markers by their ids."
-                            : "Raise the quota, or ask its users to delete data."));
+        if (quota.limits().setBy() != QuotaLimits.Authority.OPERATOR) {
+            return;
         }
+        String subject = quota.holder().kind() + " " + quota.name();
+        int percent = use.isRefusing() ? 100 : quota.limits().softPercent();
+        List<String> reached = use.reached(percent);
+        String remedy = reached.contains(QuotaUse.ENTRIES)
+                ? "Raise the quota, or ask its users to delete versions and delete markers by their ids."
+                : "Raise the quota, or ask its users to delete data.";
+        alarms.add(
+                use.isRefusing()
+                        ? AlarmKind.QUOTA_EXCEEDED.of(subject, "The quota refuses writes." + use.keptNote(), remedy)
+                        : AlarmKind.QUOTA_NEARLY_FULL.of(
+                                subject,
+                                "The use has reached " + percent + " % of its quota of "
+                                        + String.join(" and of ", reached) + "." + use.keptNote(),
+                                remedy));
     }
 
     private void outgrown(OutgrownBucket outgrown) {

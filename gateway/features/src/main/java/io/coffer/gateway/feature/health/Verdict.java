@@ -7,8 +7,12 @@ import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.SiteOutage;
 import io.coffer.gateway.feature.durability.Tolerance;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +39,7 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         if (found.backups().lastMillis() == 0 && found.backups().problem().isEmpty()) {
             all.add(noBackup(found.diskBackup().isOn()));
         }
+        all.addAll(SpeedAlarms.notices(found));
         DiskBackupAlarms.notice(found.diskBackup()).ifPresent(all::add);
         found.classes().stream()
                 .filter(use -> use.policies().isEmpty())
@@ -65,7 +70,9 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
             return headline(causes.getFirst()) + " There " + (causes.size() == 2 ? "is " : "are ")
                     + count(causes.size() - 1, "other alarm") + ".";
         }
-        return Stream.concat(causes.stream(), all.stream().filter(cause -> cause.sinceMillis() != 0))
+        return Stream.concat(
+                        causes.stream(),
+                        all.stream().filter(cause -> cause.sinceMillis() != 0 && cause.kind() != AlarmKind.JOB_FAILING))
                 .findFirst()
                 .map(Verdict::headline)
                 .orElse((exposed ? "Nothing has failed. " : "All is well. ") + survival);
@@ -112,7 +119,8 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
     }
 
     /** The levels run from disks to sites. */
-    private static String survival(List<Tolerance> levels, String failure) {
+    private static String survival(List<Tolerance> rows, String failure) {
+        List<Tolerance> levels = weakestOfEachLevel(rows);
         Tolerance widest = levels.reversed().stream()
                 .filter(level -> level.failures() > 0)
                 .findFirst()
@@ -129,6 +137,14 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
                                 ? "one " + widest.level() + " fails"
                                 : widest.failures() + " " + widest.level() + "s fail",
                         isExposed(levels) ? ", but not if a host does" : "");
+    }
+
+    /** A sentence about any disk must hold for data drives and for system disks. */
+    private static List<Tolerance> weakestOfEachLevel(List<Tolerance> rows) {
+        Map<FailureDomain, Tolerance> weakest = new LinkedHashMap<>();
+        rows.forEach(row ->
+                weakest.merge(row.level(), row, BinaryOperator.minBy(Comparator.comparingInt(Tolerance::failures))));
+        return List.copyOf(weakest.values());
     }
 
     /** Whether the store depends on one disk, or on one of several hosts. */

@@ -57,7 +57,24 @@ public interface ProcessView {
         }
     }
 
+    /**
+     * The use of the processors during one second, as shares from 0 to 1.
+     *
+     * @param machine equal for all processes that run on one kernel
+     * @param process equal for all nodes of one process
+     * @param busy the share that all programs together have used
+     * @param own the share that this process has used
+     */
+    record ProcessorUse(String machine, String process, double busy, double own) {
+        public static final ProcessorUse UNKNOWN = new ProcessorUse("", "", 0, 0);
+    }
+
     String read(Part part);
+
+    /** Blocks while it measures. */
+    default ProcessorUse measureProcessors() {
+        return ProcessorUse.UNKNOWN;
+    }
 
     /** The metrics of another node; empty unless it runs in this process. */
     default Optional<Supplier<String>> neighbour(NodeId node) {

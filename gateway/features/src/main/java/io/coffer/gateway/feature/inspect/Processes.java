@@ -25,11 +25,14 @@ public final class Processes {
     private final ProcessView view;
     private final Peers.Topic<ReportQuestion, Report> reports;
     private final Peers.Topic<LevelQuestion, Levels> levels;
+    private final Peers.Topic<UseQuestion, ProcessView.ProcessorUse> processors;
 
     record ReportQuestion(ProcessView.Part part) {}
 
     /** One file of a node. */
     public record Report(String text) {}
+
+    record UseQuestion() {}
 
     enum Action {
         LIST,
@@ -62,6 +65,12 @@ public final class Processes {
                 new Peers.Topic<>("process-report", ReportQuestion.class, Report.class, this::report, reporter));
         this.levels = peers.serve(
                 new Peers.Topic<>("log-levels", LevelQuestion.class, Levels.class, this::answer, Runnable::run));
+        this.processors = peers.serve(new Peers.Topic<>(
+                "processor-use",
+                UseQuestion.class,
+                ProcessView.ProcessorUse.class,
+                _ -> view.measureProcessors(),
+                Thread::startVirtualThread));
     }
 
     /** From now on this node answers the questions of others. A dataserver asks none, and needs no result. */
@@ -77,6 +86,11 @@ public final class Processes {
 
     public Peers.Answers<Report> read(List<Peers.Peer> nodes, ProcessView.Part part) {
         return peers.ask(reports, nodes, _ -> new ReportQuestion(part));
+    }
+
+    /** Takes a second. */
+    public Peers.Answers<ProcessView.ProcessorUse> measureProcessors(List<Peers.Peer> nodes) {
+        return peers.ask(processors, nodes, _ -> new UseQuestion());
     }
 
     public Peers.Answers<Levels> levels(List<Peers.Peer> nodes) {

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.inspect;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An S3 request that has been answered. Unknown texts are empty.
  *
@@ -7,6 +9,7 @@ package io.coffer.gateway.feature.inspect;
  * @param why the reason for a refusal, as in the audit log
  * @param complete whether the whole response was sent
  * @param claimed the access key that the sender has named without proving it
+ * @param timeSpent null if its gateway has an earlier release
  */
 public record RecentRequest(
         String time,
@@ -26,4 +29,5 @@ public record RecentRequest(
         long sentBytes,
         double millis,
         boolean complete,
-        String claimed) {}
+        String claimed,
+        @Nullable TimeSpent timeSpent) {}

@@ -1,6 +1,9 @@
 package io.coffer.gateway.feature.inspect;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.trace.Timing;
 import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -12,20 +15,17 @@ import io.coffer.gateway.store.peer.Omission;
 import io.coffer.gateway.store.peer.Peers;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The last S3 requests of all gateways. Noting a request only stores references; texts are made when somebody asks. Thread-safe. */
 public final class RecentRequests {
-    /** A request is slow after a second, and a further second for each 10 MB that it moves. */
-    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final long NANOS_PER_BYTE = 100;
     /** With 4,096, a trace that polls twice a second misses nothing up to 8,000 requests a second. */
     static final int TRACED = HeapShare.TRACED_REQUESTS.entries(1 << 10);
 
@@ -41,6 +41,7 @@ public final class RecentRequests {
 
     private final Peers peers;
     private final String node;
+    private final Supplier<ClusterMap> map;
     private final Peers.Topic<Question, Answer> topic;
 
     /** Each kind has its own room, which a flood of another kind does not take. */
@@ -76,9 +77,12 @@ public final class RecentRequests {
             long sent,
             long nanos,
             boolean complete,
-            String claimed) {}
+            String claimed,
+            TimeSpent spent,
+            @Nullable DiskId slowestDisk) {}
 
-    RecentRequests(Peers peers, String node) {
+    RecentRequests(Peers peers, String node, Supplier<ClusterMap> map) {
+        this.map = map;
         this.peers = peers;
         this.node = node;
         this.topic =
@@ -105,14 +109,23 @@ public final class RecentRequests {
                 request.sent(),
                 request.nanos(),
                 request.complete(),
-                request.claimed());
+                request.claimed(),
+                TimeSpent.of(request.timing()),
+                slowest(request.timing().disks()));
         recent.add(noted);
-        if (request.nanos() > SLOW_NANOS + (request.received() + request.sent()) * NANOS_PER_BYTE) {
+        if (request.isSlow()) {
             slow.add(noted);
         }
         if (!request.why().isEmpty() && !AuditEvent.isEveryday(request.status())) {
             (signer == null ? strangers : refused).add(noted);
         }
+    }
+
+    private static @Nullable DiskId slowest(List<Timing.DiskUse> disks) {
+        return disks.isEmpty()
+                ? null
+                : Collections.max(disks, Comparator.comparingLong(Timing.DiskUse::nanos))
+                        .disk();
     }
 
     /** @param text a part of any of a request's texts or of its status, in any case */
@@ -166,9 +179,12 @@ public final class RecentRequests {
                 Redaction.forLog(noted.why(), MAX_WHY),
                 noted.received(),
                 noted.sent(),
-                TimeUnit.NANOSECONDS.toMicros(noted.nanos()) / 1000.0,
+                TimeSpent.millis(noted.nanos()),
                 noted.complete(),
-                Redaction.forLog(Redaction.claim(noted.claimed()), MAX_WHY));
+                Redaction.forLog(Redaction.claim(noted.claimed()), MAX_WHY),
+                noted.slowestDisk() == null
+                        ? noted.spent()
+                        : noted.spent().withSlowestDisk(map.get().label(noted.slowestDisk())));
     }
 
     static boolean mentions(RecentRequest request, String part) {

@@ -68,6 +68,7 @@ public final class QuotaSurvey implements Measured {
                                         .max()
                                         .orElse(0))))
                 .watching(Changes.Kind.DATA)
+                .wokenBy(quotas.refusals().news())
                 .abandonedAfter(Duration.ZERO);
     }
 
@@ -77,6 +78,7 @@ public final class QuotaSurvey implements Measured {
      * @param isOwn tells by its id whether this gateway finishes the change of a quota
      */
     public void run(LongPredicate isOwn) throws RefusedException, RequestException {
+        quotas.refusals().share();
         List<QuotasReply> pages = new ArrayList<>(List.of(quotas.page(0)));
         while (pages.getLast().next() != 0) {
             pages.add(quotas.page(pages.getLast().next()));
@@ -107,9 +109,11 @@ public final class QuotaSurvey implements Measured {
         }
     }
 
-    /** The quotas that had reached their soft level at the last survey. */
-    public List<QuotaUse> atSoftLevel() {
-        return latest.stream().filter(QuotaUse::isAtSoftLevel).toList();
+    /** The quotas that were refusing writes or had reached their soft level at the last survey. */
+    public List<QuotaUse> tight() {
+        return latest.stream()
+                .filter(use -> use.isRefusing() || use.isAtSoftLevel())
+                .toList();
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Page;
 import io.coffer.gateway.store.metadata.Pages;
+import io.coffer.gateway.store.metadata.QuotaRefusals;
 import io.coffer.gateway.store.metadata.QuotaUse;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,7 +150,7 @@ public final class Quotas {
 
     /** A holder's quota; empty if it has none. */
     public Optional<QuotaUse> find(QuotaHolder holder) throws RefusedException, RequestException {
-        return metadata.allowances().uses(new QuotaQuery.FindQuota(holder)).stream()
+        return refusals().mark(metadata.allowances().uses(new QuotaQuery.FindQuota(holder))).stream()
                 .filter(use -> !use.quota().limits().isUnlimited())
                 .findFirst();
     }
@@ -169,13 +170,17 @@ public final class Quotas {
         return new Listed(limiting(new QuotasReply(some)), page.next());
     }
 
+    QuotaRefusals refusals() {
+        return metadata.allowances().refusals();
+    }
+
     QuotasReply page(long after) throws RefusedException, RequestException {
         return metadata.query(new QuotaQuery.ListQuotas("", after, Query.MAX_PAGE));
     }
 
     /** Reads the use of quotas, and leaves out those that are being removed. */
     List<QuotaUse> limiting(QuotasReply quotas) throws RefusedException, RequestException {
-        return metadata.allowances().uses(quotas).stream()
+        return refusals().mark(metadata.allowances().uses(quotas)).stream()
                 .filter(use -> !use.quota().limits().isUnlimited())
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.usage;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.Activity;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.job.Job;
@@ -51,7 +52,8 @@ public final class TrafficRecorder implements Meter.Source, Measured {
     private static final int DELETES = 3;
     private static final int BYTES_IN = 4;
     private static final int BYTES_OUT = 5;
-    private static final int COUNTERS = 6;
+    private static final int ERRORS = 6;
+    private static final int COUNTERS = 7;
 
     /** The value of a counter that was taken into a batch. It stays negative, so a late addition is noticed and repeated. */
     private static final long TAKEN = Long.MIN_VALUE;
@@ -114,6 +116,11 @@ public final class TrafficRecorder implements Meter.Source, Measured {
                 add(BYTES_OUT, bytes);
             }
 
+            @Override
+            public void failed() {
+                add(ERRORS, 1);
+            }
+
             private void add(int counter, long amount) {
                 int hour = backlogged ? TrafficEntry.UNDATED : Hours.of(clock.millis());
                 while (counters == null || hour != countedHour || counters.getAndAdd(counter, amount) < 0) {
@@ -140,9 +147,11 @@ public final class TrafficRecorder implements Meter.Source, Measured {
             List<Slot> slots = new ArrayList<>(counts.keySet());
             slots.sort(Comparator.comparingInt(Slot::hour)
                     .thenComparing(slot -> slot.account().value()));
+            boolean storesErrors = metadata.isKnownToHaveReached(KnownVersions.RELEASE_0_6)
+                    || slots.stream().anyMatch(this::hasErrors) && metadata.hasReached(KnownVersions.RELEASE_0_6);
             for (int i = 0; i < slots.size(); i += UsageCommand.BATCH) {
                 batch = slots.subList(i, Math.min(slots.size(), i + UsageCommand.BATCH)).stream()
-                        .map(this::take)
+                        .map(slot -> take(slot, storesErrors))
                         .toList();
                 sequence++;
                 sendBatch();
@@ -152,7 +161,11 @@ public final class TrafficRecorder implements Meter.Source, Measured {
         }
     }
 
-    private TrafficEntry take(Slot slot) {
+    private boolean hasErrors(Slot slot) {
+        return Objects.requireNonNull(counts.get(slot)).get(ERRORS) > 0;
+    }
+
+    private TrafficEntry take(Slot slot, boolean storesErrors) {
         AtomicLongArray counters = Objects.requireNonNull(counts.remove(slot));
         long[] taken = new long[COUNTERS];
         Arrays.setAll(taken, counter -> counters.getAndSet(counter, TAKEN));
@@ -161,7 +174,13 @@ public final class TrafficRecorder implements Meter.Source, Measured {
                 slot.bucket(),
                 slot.hour(),
                 new Traffic(
-                        taken[READS], taken[WRITES], taken[LISTS], taken[DELETES], taken[BYTES_IN], taken[BYTES_OUT]));
+                        taken[READS],
+                        taken[WRITES],
+                        taken[LISTS],
+                        taken[DELETES],
+                        taken[BYTES_IN],
+                        taken[BYTES_OUT],
+                        storesErrors ? taken[ERRORS] : 0));
     }
 
     private void sendBatch() throws RefusedException, RequestException {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param storedBytes at the end, like {@code objects}
  * @param byteHours by protection policy: the sum of the stored bytes at the end of each hour
  * @param keptBytes the part of {@code storedBytes} that recovery windows keep, as {@code keptByteHours} is of {@code byteHours}
+ * @param errors the S3 requests that were refused or have failed
  */
 public record UsageRow(
         String start,
@@ -37,7 +38,8 @@ public record UsageRow(
         long bytesIn,
         long bytesOut,
         long keptBytes,
-        BigInteger keptByteHours) {
+        BigInteger keptByteHours,
+        long errors) {
 
     /** Wrong clocks can date a deletion before its upload. The negative size in between is reported as zero. */
     static UsageRow between(UsageSubject subject, int from, UsageTotals before, int to, UsageTotals after) {
@@ -71,7 +73,8 @@ public record UsageRow(
                 Math.max(0, after.size().keptBytes()),
                 after.keptByteHoursBefore(to)
                         .subtract(before.keptByteHoursBefore(from))
-                        .max(BigInteger.ZERO));
+                        .max(BigInteger.ZERO),
+                traffic.errors());
     }
 
     private static String id(UsageName name) {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.inspect;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.job.Scheduler;
@@ -29,8 +30,10 @@ public final class Nodes {
 
     public Inspection start(String name, Optional<AuditFiles> files) {
         NodeId id = register(name, Node.State.UP);
-        Inspection inspection =
-                Inspection.of(new Inspection.Local(id, name, files, new Direct(id), ProcessView.NONE), sealer);
+        Inspection inspection = Inspection.of(
+                new Inspection.Local(id, name, files, new Direct(id), ProcessView.NONE),
+                sealer,
+                () -> ClusterMap.EMPTY);
         listening.put(id, inspection.peers());
         return inspection;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.trace.Timing;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.feature.inspect.RecentRequests.Kind;
@@ -43,7 +44,9 @@ class RecentRequestsTest {
                         bytes,
                         millis * 1_000_000,
                         true,
-                        ""),
+                        "",
+                        "",
+                        Timing.NONE),
                 now++);
     }
 

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.web;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.trace.Timing;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.access.log.AccessLog;
 import io.coffer.gateway.access.log.LoggedRequest;
@@ -185,7 +186,7 @@ public final class Visits {
                 exchange.peer(),
                 parts.ids().nextId(),
                 parts.clock().millis());
-        try (Work.Scope scope = new Work(visit.id()).enter();
+        try (Work.Scope scope = new Work(visit.id(), null, Timing.begin()).enter();
                 MeteredExchange metered = parts.metering().open(exchange);
                 Slot slot = new Slot(metered)) {
             S3Response response = answer(visit, slot, answerer, errors);
@@ -272,6 +273,9 @@ public final class Visits {
         RequestError error = visit.error();
         RequestException refusal = visit.refusal();
         long bytes = Math.max(0, sent);
+        Bucket bucket = visit.bucket();
+        Timing timing = Timing.current();
+        timing.end();
         parts.observer()
                 .answered(new RequestObserver.Answered(
                         visit.id(),
@@ -287,11 +291,12 @@ public final class Visits {
                         bytes,
                         nanos,
                         sent >= 0,
-                        ""));
+                        "",
+                        bucket == null ? "" : bucket.qualifiedName(),
+                        timing));
         if (refusal != null && !AuditEvent.isEveryday(refusal.error().status())) {
             parts.audit().record(audited(host, visit).refused(refusal));
         }
-        Bucket bucket = visit.bucket();
         if (bucket != null) {
             parts.log()
                     .record(

@@ -4,6 +4,8 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.trace.Timing;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.access.meter.Charge;
 import io.coffer.gateway.access.meter.MeteredExchange;
 import io.coffer.gateway.access.meter.RequestClass;
@@ -152,7 +154,7 @@ final class Admission implements Measured {
         }
 
         private void awaitWork() throws RequestException {
-            try {
+            try (Work.Scope _ = charge.waitingFor(Timing.Phase.ADMISSION)) {
                 working = work.tryAcquire() || work.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -175,7 +177,9 @@ final class Admission implements Measured {
         private void waitIn(Lobby lobby, Lobby.Attempt attempt) throws RequestException {
             leave();
             charge.endTurn();
-            lobby.await(shares.owners().partyOf(sender, bucket), attempt);
+            try (Work.Scope _ = charge.waitingFor(Timing.Phase.ADMISSION)) {
+                lobby.await(shares.owners().partyOf(sender, bucket), attempt);
+            }
         }
 
         /** The request keeps the policies of its sender in memory from now on. */
@@ -262,9 +266,11 @@ final class Admission implements Measured {
 
         /** Waits for a turn to make a listing. Returns null if it needs none. */
         Turns.@Nullable Turn list(Request request) throws RequestException {
-            return isProbe(request)
-                    ? null
-                    : shares.listings().enter(shares.owners().partyOf(sender, bucket));
+            try (Work.Scope _ = charge.waitingFor(Timing.Phase.ADMISSION)) {
+                return isProbe(request)
+                        ? null
+                        : shares.listings().enter(shares.owners().partyOf(sender, bucket));
+            }
         }
 
         /** Takes the memory for the answer to DeleteObjects, which cannot be refused once it has taken effect. */

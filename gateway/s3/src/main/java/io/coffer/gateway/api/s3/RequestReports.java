@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.s3;
 
 import io.coffer.common.trace.Span;
+import io.coffer.common.trace.Timing;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.http.Exchange;
@@ -62,6 +63,8 @@ record RequestReports(S3Audit audit, RequestObserver observer, S3AccessLog acces
                     nanos / 1000);
         }
         audit.answered(facts, exchange.peer().address(), sent.status());
+        Timing timing = Timing.current();
+        timing.end();
         observer.answered(new RequestObserver.Answered(
                 facts.ids().requestId(),
                 facts.operation(),
@@ -76,7 +79,9 @@ record RequestReports(S3Audit audit, RequestObserver observer, S3AccessLog acces
                 sent.bytes(),
                 nanos,
                 complete,
-                facts.claimedKey()));
+                facts.claimedKey(),
+                facts.foundBucket(),
+                timing));
     }
 
     private static void describe(

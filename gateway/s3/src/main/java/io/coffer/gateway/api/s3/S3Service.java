@@ -3,6 +3,7 @@ package io.coffer.gateway.api.s3;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.trace.Span;
+import io.coffer.common.trace.Timing;
 import io.coffer.common.trace.TraceParent;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
@@ -175,7 +176,7 @@ public final class S3Service implements ExchangeHandler, Measured {
                 ? Tracing.begin(
                         "S3", TraceParent.parse(exchange.head().headers().first(TraceParent.HEADER)))
                 : Span.NONE;
-        try (Work.Scope scope = new Work(facts.ids().requestId(), span.link()).enter();
+        try (Work.Scope scope = new Work(facts.ids().requestId(), span.link(), Timing.begin()).enter();
                 MeteredExchange metered = metering.open(exchange)) {
             answerAndReport(metered, facts, start, span);
         } finally {
@@ -200,6 +201,9 @@ public final class S3Service implements ExchangeHandler, Measured {
         } catch (RuntimeException e) {
             LOG.error("{}: the response was interrupted", facts.operation(), e);
         } finally {
+            if (AuditEvent.isError(sent.status())) {
+                exchange.charge().failed(facts.identity());
+            }
             reports.finished(exchange, body, facts, span, sent, complete, System.nanoTime() - start, turnAround);
         }
     }

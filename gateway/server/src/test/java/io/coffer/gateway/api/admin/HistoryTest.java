@@ -9,6 +9,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.trace.Timing;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
@@ -64,7 +65,9 @@ final class HistoryTest extends AdminFixture {
                             3,
                             millis * 1_000_000,
                             true,
-                            ""));
+                            "",
+                            "",
+                            Timing.NONE));
         }
     }
 

@@ -192,9 +192,7 @@ final class QuotaRoutesTest extends TenantsFixture {
                 .when(MetadataCall::isCommand));
 
         assertThatThrownBy(() -> quotaSurvey.run(_ -> true)).hasMessageContainingAll("tenant mall", "NO_SPACE");
-        assertThat(quotaSurvey.atSoftLevel())
-                .extracting(use -> use.quota().name())
-                .containsExactly("campus");
+        assertThat(quotaSurvey.tight()).extracting(use -> use.quota().name()).containsExactly("campus");
     }
 
     @Test

@@ -4,6 +4,8 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Subjects;
 import io.coffer.common.metadata.rate.Rate;
+import io.coffer.common.trace.Timing;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.TransferQueue;
 import io.coffer.gateway.access.share.Turns;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Charges one request to its payer: counts it, and delays it and its bytes for rate limits and turns. Used by the request's thread. */
 public final class Charge {
     private final Metering metering;
+    private final Timing timing = Timing.current();
 
     private @Nullable Payer payer;
     private Meter meter = Meter.NONE;
@@ -109,9 +112,11 @@ public final class Charge {
         }
         endTurn();
         slot.release();
-        transfer = metering.transfers()
-                .enter(new TransferQueue.Arrival(
-                        Party.of(payer.account(), payer.tenant()), bytes, kind == RequestClass.READ, isRepeated));
+        try (Work.Scope _ = waitingFor(Timing.Phase.ADMISSION)) {
+            transfer = metering.transfers()
+                    .enter(new TransferQueue.Arrival(
+                            Party.of(payer.account(), payer.tenant()), bytes, kind == RequestClass.READ, isRepeated));
+        }
         slot.reclaim();
     }
 
@@ -138,7 +143,9 @@ public final class Charge {
             for (Throttle throttle : owed) {
                 if (!throttle.tryTake(1)) {
                     long start = System.nanoTime();
-                    throttle.awaitRequest(metering.patience().toNanos() - waitedNanos);
+                    try (Work.Scope _ = waitingFor(Timing.Phase.LIMIT)) {
+                        throttle.awaitRequest(metering.patience().toNanos() - waitedNanos);
+                    }
                     waitedNanos += System.nanoTime() - start;
                 }
             }
@@ -218,9 +225,24 @@ public final class Charge {
             if (!throttle.tryTake(bytes)) {
                 endTurn();
                 delayed = true;
-                throttle.awaitBytes(bytes);
+                try (Work.Scope _ = waitingFor(Timing.Phase.LIMIT)) {
+                    throttle.awaitBytes(bytes);
+                }
                 delayed = false;
             }
+        }
+    }
+
+    public Work.Scope waitingFor(Timing.Phase phase) {
+        return timing.in(phase);
+    }
+
+    /** Counts an error for the request's payer, or for its sender if it was refused before it had one. */
+    public void failed(Identity sender) {
+        if (payer != null) {
+            meter.failed();
+        } else if (sender instanceof Identity.Signed signed) {
+            metering.meters().of(signed.accountId(), null).failed();
         }
     }
 
@@ -249,6 +271,12 @@ public final class Charge {
 
     /** Takes the turns for the next step of work: that of a transfer, and another if the gateway is overloaded. */
     void beginTurn() {
+        try (Work.Scope _ = waitingFor(Timing.Phase.ADMISSION)) {
+            awaitTurns();
+        }
+    }
+
+    private void awaitTurns() {
         if (transfer != null) {
             transfer.resume();
         }

@@ -15,6 +15,9 @@ public interface Meter {
 
         @Override
         public void sent(long bytes) {}
+
+        @Override
+        public void failed() {}
     };
 
     @FunctionalInterface
@@ -28,4 +31,7 @@ public interface Meter {
     void received(long bytes);
 
     void sent(long bytes);
+
+    /** Counts a request that was refused or has failed, even if it was not authorised. */
+    void failed();
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.meter;
 
+import io.coffer.common.trace.Timing;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.http.BodyTransfer;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestBody;
@@ -28,7 +30,10 @@ final class MeteredBody implements RequestBody, BodyTransfer {
         if (charge.hasTurn() && !transfer.isComplete()) {
             charge.endTurn();
         }
-        ByteBuffer piece = rest == null ? body.read() : rest;
+        ByteBuffer piece;
+        try (Work.Scope _ = charge.waitingFor(Timing.Phase.CLIENT)) {
+            piece = rest == null ? body.read() : rest;
+        }
         rest = null;
         if (piece == null) {
             return null;

@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.meter;
 
+import io.coffer.common.trace.Timing;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.http.BodyTransfer;
 import io.coffer.gateway.core.http.DelegatingExchange;
 import io.coffer.gateway.core.http.Exchange;
@@ -48,7 +50,9 @@ public final class MeteredExchange implements DelegatingExchange, AutoCloseable 
         if (document.remaining() > SHORT_BODY_BYTES) {
             charge.endTurn();
         }
-        exchange.respond(head, document);
+        try (Work.Scope _ = charge.waitingFor(Timing.Phase.CLIENT)) {
+            exchange.respond(head, document);
+        }
     }
 
     @Override

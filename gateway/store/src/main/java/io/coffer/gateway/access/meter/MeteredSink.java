@@ -2,6 +2,8 @@ package io.coffer.gateway.access.meter;
 
 import io.coffer.common.io.CountedBytes;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.trace.Timing;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.http.ResponseSink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,10 +50,12 @@ final class MeteredSink implements ResponseSink {
             return 0;
         }
         int unsent = 0;
-        if (offered) {
-            unsent = sink.offer(buffer);
-        } else {
-            sink.write(buffer);
+        try (Work.Scope _ = charge.waitingFor(Timing.Phase.CLIENT)) {
+            if (offered) {
+                unsent = sink.offer(buffer);
+            } else {
+                sink.write(buffer);
+            }
         }
         charge.sent(bytes - unsent);
         return unsent;
@@ -79,7 +83,9 @@ final class MeteredSink implements ResponseSink {
     private void send(ByteBuffer slice, List<Throttle> owed) throws IOException {
         int bytes = slice.remaining();
         pace(owed, bytes);
-        sink.write(slice);
+        try (Work.Scope _ = charge.waitingFor(Timing.Phase.CLIENT)) {
+            sink.write(slice);
+        }
         charge.sent(bytes);
     }
 
@@ -92,7 +98,9 @@ final class MeteredSink implements ResponseSink {
                 int slice = Charge.sliceBytes(limits, length - done);
                 pace(limits, slice);
                 shared.retain();
-                sink.write(shared, offset + done, slice);
+                try (Work.Scope _ = charge.waitingFor(Timing.Phase.CLIENT)) {
+                    sink.write(shared, offset + done, slice);
+                }
                 charge.sent(slice);
                 done += slice;
             }
@@ -113,7 +121,9 @@ final class MeteredSink implements ResponseSink {
     @Override
     public void awaitTaken(LongSupplier most) throws IOException {
         charge.endTurn();
-        sink.awaitTaken(most);
+        try (Work.Scope _ = charge.waitingFor(Timing.Phase.CLIENT)) {
+            sink.awaitTaken(most);
+        }
         charge.beginTurn();
     }
 
@@ -124,7 +134,9 @@ final class MeteredSink implements ResponseSink {
 
     @Override
     public void finish() throws IOException {
-        sink.finish();
+        try (Work.Scope _ = charge.waitingFor(Timing.Phase.CLIENT)) {
+            sink.finish();
+        }
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.coffer.gateway.access.request;
 
+import io.coffer.common.trace.Timing;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.sender.Identity;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Observes every answered request, for metrics. It runs on the request's thread, must be quick and must not throw. */
@@ -20,6 +22,8 @@ public interface RequestObserver {
      * @param sent bytes of the body that were sent
      * @param complete whether the whole response was handed to the network
      * @param claimed the access key that the sender has named without proving it; empty for none
+     * @param bucket the qualified name of its bucket; empty unless that exists
+     * @param timing its phases have ended
      */
     record Answered(
             String requestId,
@@ -35,5 +39,15 @@ public interface RequestObserver {
             long sent,
             long nanos,
             boolean complete,
-            String claimed) {}
+            String claimed,
+            String bucket,
+            Timing timing) {
+        private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+        private static final long NANOS_PER_BYTE = 100;
+
+        /** A request is slow after a second, and a further second for each 10 MB that it moves. */
+        public boolean isSlow() {
+            return nanos > SLOW_NANOS + (received + sent) * NANOS_PER_BYTE;
+        }
+    }
 }

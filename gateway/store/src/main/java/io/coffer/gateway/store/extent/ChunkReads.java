@@ -11,6 +11,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.trace.Timing;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -82,10 +83,22 @@ final class ChunkReads {
     private void read(ChunkRange range, ReadOrder.Copy copy, ByteBuffer target) throws ChunkException {
         ReadHint hint = range.hint();
         long begun = places.health().ticker().nanos();
-        places.store(copy.place()).read(range.chunk(copy), range.position(), target, hint);
+        int bytes = target.remaining();
+        boolean failed = true;
+        try {
+            places.store(copy.place()).read(range.chunk(copy), range.position(), target, hint);
+            failed = false;
+        } finally {
+            time(copy, begun, bytes, failed);
+        }
         if (hint.ahead() > 0) {
             waited(copy, begun);
         }
+    }
+
+    private void time(ReadOrder.Copy copy, long begun, int bytes, boolean failed) {
+        Timing.current()
+                .called(copy.place().disk(), places.health().ticker().nanos() - begun, failed ? 0 : bytes, failed);
     }
 
     private void waited(ReadOrder.Copy copy, long begun) {
@@ -134,8 +147,10 @@ final class ChunkReads {
                 bytes.read(range.position(), target, () -> patience(range, copy, wasLate ? LEAST_PATIENCE : HICCUP));
                 wasLate = places.health().ticker().nanos() - begun > LEAST_PATIENCE.toNanos();
                 waited(copy, begun);
+                time(copy, begun, range.length(), false);
                 return true;
             } catch (ChunkException | RuntimeException e) {
+                time(copy, begun, 0, true);
                 LOG.debug("abandoned reading a run of extent {}", range.extent(), e);
                 return false;
             }
@@ -184,7 +199,12 @@ final class ChunkReads {
     boolean readCached(ChunkRange range, ReadOrder.Copy copy, ByteBuffer target) {
         ChunkStore store =
                 copy.answers() ? places.stores().of(copy.place().node()).orElse(null) : null;
-        return store != null && store.readCached(range.chunk(copy), range.position(), target);
+        long begun = places.health().ticker().nanos();
+        boolean isRead = store != null && store.readCached(range.chunk(copy), range.position(), target);
+        if (isRead) {
+            time(copy, begun, range.length(), false);
+        }
+        return isRead;
     }
 
     /** Notes a failure, and reports a member that should have the chunk and hasn't. */

@@ -12,6 +12,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.trace.Work;
 import io.coffer.gateway.store.placement.VolumePlacement;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -62,6 +63,7 @@ final class ExtentWriter implements AutoCloseable {
     private final List<BlockChecksums> checksums;
 
     private final MemberWaits waits;
+    private final MemberTimes times;
 
     /** The slots of asynchronous sites that were left out on purpose. */
     private final BitSet deferred = new BitSet();
@@ -102,6 +104,7 @@ final class ExtentWriter implements AutoCloseable {
                 .limit(encoder == null ? 1 : volume.scheme().layout().width())
                 .toList();
         this.waits = new MemberWaits(volume, map, patience);
+        this.times = new MemberTimes(volume);
         this.volume = volume;
         this.extent = extent;
         this.places = places;
@@ -259,12 +262,14 @@ final class ExtentWriter implements AutoCloseable {
             return false;
         }
         int length = bytes.remaining();
+        long begun = System.nanoTime();
         waits.appendBegins();
-        try {
+        try (Work.Scope _ = times.waiting()) {
             writer.write(bytes);
         } catch (ChunkException e) {
             fail(index, e);
         }
+        times.appended(index, System.nanoTime() - begun, length);
         return waits.appendEnds(index, length, isAlive(index));
     }
 
@@ -286,6 +291,7 @@ final class ExtentWriter implements AutoCloseable {
                         .result());
                 commits.set(index, commit);
                 commit.whenComplete((done, failure) -> {
+                    times.committed(slot, System.nanoTime() - commitNanos);
                     if (failure == null) {
                         waits.committed(slot, System.nanoTime() - commitNanos);
                         if (isWithinLease()) {
@@ -313,7 +319,7 @@ final class ExtentWriter implements AutoCloseable {
         if (counting == null) {
             throw new IllegalStateException("not committed");
         }
-        try {
+        try (Work.Scope _ = times.waiting()) {
             if (encoder == null) {
                 waits.awaitCopies(counting, toGoOn());
             } else {
@@ -332,6 +338,7 @@ final class ExtentWriter implements AutoCloseable {
                 settle(index, commit);
             }
         }
+        times.report();
         requireQuorum();
     }
 
@@ -357,6 +364,7 @@ final class ExtentWriter implements AutoCloseable {
             boolean ofNode = encoder == null
                     && volume.members().stream().map(Member::node).distinct().count() > 1;
             ChunkError error = ofNode ? ChunkError.UNAVAILABLE : ChunkError.OVERLOADED;
+            times.committed(index, System.nanoTime() - commitNanos);
             fail(index, new ChunkException(error, "no acknowledgement in time"));
             return;
         }
@@ -430,8 +438,8 @@ final class ExtentWriter implements AutoCloseable {
         return writers.get(index) == null && !commit.isDone();
     }
 
-    private static void awaitEnd(CompletableFuture<Void> call, long deadline) {
-        try {
+    private void awaitEnd(CompletableFuture<Void> call, long deadline) {
+        try (Work.Scope _ = times.waiting()) {
             call.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("a member refused a write or answered late", e);
@@ -443,6 +451,7 @@ final class ExtentWriter implements AutoCloseable {
     @Override
     public void close() {
         waits.end();
+        times.report();
         if (encoder != null) {
             encoder.close();
         }
@@ -454,6 +463,7 @@ final class ExtentWriter implements AutoCloseable {
     }
 
     private void fail(int index, ChunkException cause) {
+        times.failed(index);
         ChunkWriter writer = writers.set(index, null);
         if (writer != null) {
             writer.close();

@@ -48,6 +48,7 @@ public final class Allowances {
     private static final Quantity AMPLE = new Quantity(1L << 30, 1000, 1000);
 
     private final MetadataService metadata;
+    private final QuotaRefusals refusals;
     private final Recent<Place, Allowance> recent;
 
     /** The part of each quota that is not granted. Replacements never ask for a grant, so their group may have no room. */
@@ -63,6 +64,7 @@ public final class Allowances {
 
     Allowances(MetadataService metadata, InstantSource clock) {
         this.metadata = metadata;
+        this.refusals = new QuotaRefusals(metadata, clock);
         this.recent = new Recent<>(clock);
         this.recentlyFree = new Recent<>(clock);
     }
@@ -109,7 +111,7 @@ public final class Allowances {
             quota = quota.with(quota.entry(group));
             List<LedgerEntry> recalls = List.of();
             if (!quota.isRecalled() || !quota.free().covers(need)) {
-                uses(found).getFirst().requireRoom(shortfall.growth());
+                requireRoom(uses(found).getFirst(), shortfall.growth());
                 recalls = recall(quota);
                 wanted = recalls.stream()
                         .filter(entry -> entry.group().equals(group))
@@ -189,8 +191,8 @@ public final class Allowances {
             }
         });
         return quotas.quotas().stream()
-                .map(one ->
-                        new QuotaUse(one.quota(), used.getOrDefault(one.quota().id(), Quantity.ZERO), one.buckets()))
+                .map(one -> new QuotaUse(
+                        one.quota(), used.getOrDefault(one.quota().id(), Quantity.ZERO), one.buckets(), false))
                 .toList();
     }
 
@@ -245,7 +247,7 @@ public final class Allowances {
                     return;
                 }
                 for (QuotaUse use : uses(metadata.query(new QuotaQuery.GetQuota(id)))) {
-                    use.requireRoom(growth);
+                    requireRoom(use, growth);
                 }
             }
         } catch (RefusedException e) {
@@ -263,7 +265,7 @@ public final class Allowances {
                     continue;
                 }
                 for (QuotaUse use : uses(new QuotaQuery.GetQuota(id))) {
-                    use.requireRoom(growth);
+                    requireRoom(use, growth);
                     room = Math.min(room, Math.max(0, use.left().bytes()));
                 }
             }
@@ -271,6 +273,19 @@ public final class Allowances {
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
+    }
+
+    private void requireRoom(QuotaUse use, Quantity growth) throws RefusedException {
+        try {
+            use.requireRoom(growth);
+        } catch (RefusedException e) {
+            refusals.note(use.quota().id(), growth);
+            throw e;
+        }
+    }
+
+    public QuotaRefusals refusals() {
+        return refusals;
     }
 
     private Allowance read(Place place) throws RequestException {

@@ -38,6 +38,12 @@ public final class ClusterMapCache {
         this.pushed = pushed;
     }
 
+    /** The newest map that this gateway has, of any age. It never waits, so it serves to name disks while the metadata are slow. */
+    public ClusterMap latest() {
+        ClusterMap newest = pushed.get();
+        return newest.revision() >= map.revision() ? newest : map;
+    }
+
     public ClusterMap get() throws RequestException {
         ClusterMap known = map;
         ClusterMap newest = pushed.get();

@@ -13,11 +13,17 @@ import java.util.stream.Stream;
  * A quota with its present use.
  *
  * @param buckets the holder's number of buckets as in {@link QuotasReply.Counted}
+ * @param isRefusing whether it has refused a write of late, and still has no room for that
  */
-public record QuotaUse(Quota quota, Quantity used, long buckets) {
+public record QuotaUse(Quota quota, Quantity used, long buckets, boolean isRefusing) {
     public static final String ENTRIES = "metadata entries";
 
     private static final int PERCENT = 100;
+
+    /** The same use after a write with this growth was refused. */
+    public QuotaUse afterRefusalOf(Quantity growth) {
+        return new QuotaUse(quota, used, buckets, !left().covers(growth));
+    }
 
     /** The limits minus the use, which may be negative. */
     public Quantity left() {
@@ -91,6 +97,6 @@ public record QuotaUse(Quota quota, Quantity used, long buckets) {
 
     /** OK, WARNING or FULL. */
     public String state() {
-        return isFull() ? "FULL" : isAtSoftLevel() ? "WARNING" : "OK";
+        return isFull() || isRefusing ? "FULL" : isAtSoftLevel() ? "WARNING" : "OK";
     }
 }

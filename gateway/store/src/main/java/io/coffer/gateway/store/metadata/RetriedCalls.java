@@ -13,6 +13,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.trace.Span;
+import io.coffer.common.trace.Timing;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.core.error.RequestError;
@@ -73,9 +74,12 @@ final class RetriedCalls implements Measured {
 
     /** @param what names the span */
     private static <R> R traced(Object what, MetadataCall<R> call) throws RefusedException, RequestException {
-        if (!Tracing.isOn()) {
-            return call.run();
+        try (Work.Scope _ = Timing.current().in(Timing.Phase.METADATA)) {
+            return Tracing.isOn() ? inSpan(what, call) : call.run();
         }
+    }
+
+    private static <R> R inSpan(Object what, MetadataCall<R> call) throws RefusedException, RequestException {
         Span span = Tracing.call("metadata " + what.getClass().getSimpleName());
         try (Work.Scope scope = Work.current().in(span).enter()) {
             return call.run();

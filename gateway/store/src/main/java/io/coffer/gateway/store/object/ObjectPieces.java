@@ -9,6 +9,8 @@ import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.trace.Timing;
+import io.coffer.common.trace.Work;
 import io.coffer.common.unit.MemoryBudget;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
@@ -292,7 +294,8 @@ final class ObjectPieces implements AutoCloseable {
     }
 
     private PooledBuffer read(ExtentRange range) throws RequestException, IOException {
-        try {
+        Timing.Phase phase = range.of().volume().isTier() ? Timing.Phase.TIER : Timing.Phase.DISKS;
+        try (Work.Scope _ = Timing.current().in(phase)) {
             return ahead.read(range, this::plan, done > 0);
         } catch (ChunkException e) {
             throw new IOException("extent " + range.of().extent() + ": " + e.error() + " " + e.getMessage(), e);

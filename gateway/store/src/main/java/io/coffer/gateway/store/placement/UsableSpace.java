@@ -11,10 +11,13 @@ import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Estimates how many bytes of large objects fit under a protection policy. All members of a volume store the same amount, a disk
@@ -27,6 +30,12 @@ import java.util.stream.Collectors;
 public record UsableSpace(long total, long free) {
     private static final UsableSpace NONE = new UsableSpace(0, 0);
 
+    /** Computes the space for a kind of volume that has one scheme. */
+    @FunctionalInterface
+    private interface OfPart {
+        UsableSpace of(FailureDomains domains, VolumeKind kind);
+    }
+
     /**
      * Computes the space for the named policy. While too many disks are missing to write its code, this is the space for temporary
      * replicas, and during a {@link SiteOutage} that of the remaining sites.
@@ -37,6 +46,28 @@ public record UsableSpace(long total, long free) {
 
     /** The same if some bytes of each disk must stay free. */
     static UsableSpace of(ClusterMap map, String policy, ToLongFunction<Disk> kept) {
+        return ofPolicy(map, policy, (domains, part) -> ofPart(domains, part, kept));
+    }
+
+    /**
+     * The space that all reports show: the bytes that clients can write while the largest host can still be rebuilt on the others. If these have no place
+     * for its members, the room is kept for the largest drive instead. Writes continue beyond it.
+     */
+    public static UsableSpace forClients(ClusterMap map, String policy) {
+        return ofPolicy(map, policy, (domains, part) -> withRoomToRebuild(domains, part, UsableSpace::dataOn));
+    }
+
+    /** @param data the bytes of chunks on a disk, which change only the total */
+    public static UsableSpace forClients(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> data) {
+        return ofKind(domains, kind, (all, part) -> withRoomToRebuild(all, part, data));
+    }
+
+    /** Estimates the bytes of chunks on a disk. Its used space includes its reserve, which is about as large as the margin of a nearly full disk. */
+    public static long dataOn(Disk disk) {
+        return Math.max(0, disk.totalBytes() - disk.freeBytes() - disk.nearlyFullBytes());
+    }
+
+    private static UsableSpace ofPolicy(ClusterMap map, String policy, OfPart ofPart) {
         Optional<ProtectionPolicy> found = map.policy(policy);
         if (found.isEmpty()) {
             return NONE;
@@ -47,7 +78,7 @@ public record UsableSpace(long total, long free) {
                 .map(SiteOutage::kinds)
                 .orElseGet(() -> found.get().choicesFor(large))
                 .stream()
-                .map(kind -> of(domains, kind, kept))
+                .map(kind -> ofKind(domains, kind, ofPart))
                 .filter(space -> space.total > 0)
                 .findFirst()
                 .orElse(NONE);
@@ -55,17 +86,17 @@ public record UsableSpace(long total, long free) {
 
     /** Computes the space for one kind of volume. Volumes that lack members count as long as they have a write quorum. */
     public static UsableSpace of(FailureDomains domains, VolumeKind kind) {
-        return of(domains, kind, _ -> 0);
+        return ofKind(domains, kind, (all, part) -> ofPart(all, part, _ -> 0));
     }
 
-    private static UsableSpace of(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> kept) {
+    private static UsableSpace ofKind(FailureDomains domains, VolumeKind kind, OfPart ofPart) {
         if (!(kind.scheme() instanceof PerSiteScheme(List<SiteTerm> terms))) {
-            return ofPart(domains, kind, kept);
+            return ofPart.of(domains, kind);
         }
         // Each site stores everything, so the smallest one decides. Writes go on without an asynchronous site.
         UsableSpace least = new UsableSpace(Long.MAX_VALUE, Long.MAX_VALUE);
         for (int term = 0; term < terms.size(); term++) {
-            UsableSpace site = ofPart(domains, kind.parts().get(term), kept);
+            UsableSpace site = ofPart.of(domains, kind.parts().get(term));
             if (site.total > 0 || !terms.get(term).async()) {
                 least = new UsableSpace(Math.min(least.total, site.total), Math.min(least.free, site.free));
             }
@@ -73,9 +104,45 @@ public record UsableSpace(long total, long free) {
         return least;
     }
 
-    private static UsableSpace ofPart(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> kept) {
+    private static UsableSpace withRoomToRebuild(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> data) {
+        List<Disk> all = domains.within(kind.filter()).serving();
         Spread spread = domains.spread(kind);
-        List<Disk> disks = domains.within(kind.filter()).serving();
+        List<Disk> lost = Stream.of(FailureDomain.HOST, FailureDomain.DISK)
+                .flatMap(level -> split(domains, level, all).stream()
+                        .max(Comparator.comparingLong(disks -> sum(disks, Disk::totalBytes)))
+                        .stream())
+                .filter(disks ->
+                        spread.room(without(disks, all).stream().map(Disk::id).toList())
+                                >= kind.scheme().width())
+                .findFirst()
+                .orElse(List.of());
+        UsableSpace left = ofDisks(domains, kind, without(lost, all), Disk::nearlyFullBytes);
+        if (left.total == 0) {
+            return NONE;
+        }
+        double objectsPerByte =
+                (double) kind.scheme().readQuorum() / kind.scheme().width();
+        long free = left.free - (long) (objectsPerByte * sum(lost, UsableSpace::dataOn));
+        long stored = (long) (objectsPerByte * sum(all, data));
+        return new UsableSpace(Math.clamp(free + stored, 1, left.total), Math.max(0, free));
+    }
+
+    private static List<Disk> without(List<Disk> some, List<Disk> all) {
+        Set<Disk> left = Set.copyOf(some);
+        return all.stream().filter(disk -> !left.contains(disk)).toList();
+    }
+
+    private static long sum(List<Disk> disks, ToLongFunction<Disk> bytes) {
+        return disks.stream().mapToLong(bytes).sum();
+    }
+
+    private static UsableSpace ofPart(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> kept) {
+        return ofDisks(domains, kind, domains.within(kind.filter()).serving(), kept);
+    }
+
+    private static UsableSpace ofDisks(
+            FailureDomains domains, VolumeKind kind, List<Disk> disks, ToLongFunction<Disk> kept) {
+        Spread spread = domains.spread(kind);
         int members = Math.min(
                 kind.scheme().width(), spread.room(disks.stream().map(Disk::id).toList()));
         if (members < kind.scheme().writeQuorum()) {

@@ -66,6 +66,9 @@ public final class TestMetering implements Throttle.Source, Meter.Source {
             public void sent(long bytes) {
                 counts.merge(prefix + "out", bytes, Long::sum);
             }
+
+            @Override
+            public void failed() {}
         };
     }
 }

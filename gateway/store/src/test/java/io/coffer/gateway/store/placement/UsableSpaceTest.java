@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,33 @@ class UsableSpaceTest {
 
     private static Disk disk(int number, Disk.State state, long total, long free) {
         return new Disk(id(number), NODE, "/disk" + number, state, total, free);
+    }
+
+    /** Each disk has 1,000 bytes, of which 20 are its reserve, and it is nearly full with 20 free. */
+    private static ClusterMap cluster(int hosts, int disksOfHost, long free) {
+        List<Node> nodes = new ArrayList<>();
+        List<Disk> disks = new ArrayList<>();
+        for (int host = 0; host < hosts; host++) {
+            nodes.add(new Node(new NodeId(new UUID(1, host)), "site/rack/host-" + host, ""));
+            for (int i = 0; i < disksOfHost; i++) {
+                disks.add(new Disk(id(disks.size()), nodes.getLast().id(), "", Disk.State.HEALTHY, 1000, free));
+            }
+        }
+        return ClusterMap.of(1, nodes, disks, List.of());
+    }
+
+    @Test
+    void clientsGetTheSpaceThatLeavesRoomToRebuildAHostOrElseADisk() {
+        assertThat(UsableSpace.forClients(cluster(4, 2, 980), "ec-4+2")).isEqualTo(new UsableSpace(4 * 960, 4 * 960));
+        assertThat(UsableSpace.forClients(cluster(4, 2, 680), "ec-4+2"))
+                .isEqualTo(new UsableSpace(4 * 960, 4 * 960 - 1600));
+        assertThat(UsableSpace.forClients(cluster(4, 2, 200), "ec-4+2").free()).isZero();
+        assertThat(UsableSpace.forClients(cluster(3, 2, 980), "replica-3").free())
+                .as("one disk of a host")
+                .isEqualTo(960);
+        assertThat(UsableSpace.forClients(cluster(3, 1, 980), "replica-3").free())
+                .as("nothing can be rebuilt")
+                .isEqualTo(960);
     }
 
     @Test

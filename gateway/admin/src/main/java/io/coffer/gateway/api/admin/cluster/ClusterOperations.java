@@ -113,7 +113,7 @@ final class ClusterOperations {
                 verdict.summary(),
                 ListedCause.of(verdict.causes(), request.language()),
                 ListedCause.of(verdict.notices(), request.language()),
-                ToleratedFailures.of(verdict),
+                ToleratedFailures.of(verdict, request.language()),
                 CapacityReport.of(found),
                 hosts.size(),
                 count(hosts, host -> host.nodes().stream().noneMatch(node -> node.state() == Node.State.UP)),

@@ -17,6 +17,8 @@ import io.coffer.gateway.feature.inspect.AuditSearch;
 import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.inspect.RecentRequest;
 import io.coffer.gateway.feature.inspect.RecentRequests;
+import io.coffer.gateway.feature.inspect.load.Load;
+import io.coffer.gateway.feature.inspect.load.LoadRow;
 import io.coffer.gateway.store.peer.Omission;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
@@ -25,15 +27,17 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Searches the audit log and lists recent requests. Thread-safe. */
+/** Searches the audit log, and lists and ranks recent requests. Thread-safe. */
 final class InspectionOperations {
     private static final int MAX_TEXT = 1200;
 
     private final Inspection inspection;
+    private final Load load;
     private final AdminScopeCheck reach;
     private final InstantSource clock;
 
-    InspectionOperations(AdminParts parts, AdminScopeCheck reach, Inspection inspection) {
+    InspectionOperations(AdminParts parts, AdminScopeCheck reach, Inspection inspection, Load load) {
+        this.load = load;
         this.inspection = inspection;
         this.reach = reach;
         this.clock = parts.clock();
@@ -94,6 +98,18 @@ final class InspectionOperations {
                 request.choice("kind", RecentRequests.Kind.class).orElse(RecentRequests.Kind.RECENT);
         RecentRequests.Result result = inspection.requests().list(kind, text(request, "text"), request.limit());
         return new RequestList(result.requests(), result.omissions());
+    }
+
+    Load.Top top(AdminRequest request) throws AdminException, RequestException {
+        String tenant = request.scope() == Scope.CLUSTER
+                ? ""
+                : reach.tenant(request, request.caller().account().tenant()).name();
+        LoadRow.Order order = request.choice("sort", LoadRow.Order.class).orElse(LoadRow.Order.REQUESTS);
+        int limit = request.parameter("limit").isEmpty() ? Load.MAX_ROWS : request.limit();
+        if (limit > Load.MAX_ROWS) {
+            throw AdminException.invalid("'limit' must be a number from 1 to " + Load.MAX_ROWS);
+        }
+        return load.top(tenant, order, limit);
     }
 
     static String text(AdminRequest request, String name) throws AdminException {

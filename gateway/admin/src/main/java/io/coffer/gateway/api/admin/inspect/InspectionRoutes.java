@@ -8,14 +8,15 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.inspect.Inspection;
+import io.coffer.gateway.feature.inspect.load.Load;
 import java.util.List;
 
 /** The routes that collect records from all nodes. */
 public final class InspectionRoutes {
     private InspectionRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Inspection inspection) {
-        InspectionOperations operations = new InspectionOperations(parts, reach, inspection);
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Inspection inspection, Load load) {
+        InspectionOperations operations = new InspectionOperations(parts, reach, inspection, load);
         return List.of(
                 route(
                                 "SearchAuditLog",
@@ -44,6 +45,15 @@ public final class InspectionRoutes {
                                 Field.text("kind", "recent, which is the default, slow or refused."),
                                 Field.text("text", "A part of any name, id, address, status or reason."),
                                 Field.count("limit", "The maximum number of requests, 1 to 1000."))
-                        .answers(InspectionOperations.RequestList.class, operations::listRequests));
+                        .answers(InspectionOperations.RequestList.class, operations::listRequests),
+                route(
+                                "GetTop",
+                                "GET top",
+                                READ_ONLY.orTenantAdmin(),
+                                "Ranks the keys, addresses, buckets and disks of the last minute at all gateways. A tenant's administrator gets only its tenant's senders and buckets.")
+                        .query(
+                                Field.text("sort", "requests, which is the default, bytes, errors or latency."),
+                                Field.count("limit", "The most rows of each ranking, 1 to 100."))
+                        .answers(Load.Top.class, operations::top));
     }
 }

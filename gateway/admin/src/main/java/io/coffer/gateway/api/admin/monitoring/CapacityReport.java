@@ -29,7 +29,8 @@ public record CapacityReport(
         @Meaning("The used space of the disks whose nodes do not answer.")
         long unknownBytes,
 
-        @Meaning("The size of the large objects that still fit under the configured protection.")
+        @Meaning(
+                "The size of the large objects that still fit under the configured protection while a host, or else a disk, can be rebuilt.")
         long usableBytes,
 
         @Meaning(

@@ -71,7 +71,7 @@ final class HealthOperations {
         Verdict verdict = checked.verdict();
         return new HealthReport(
                 ListedAlarm.of(verdict, request.language()),
-                ToleratedFailures.of(verdict),
+                ToleratedFailures.of(verdict, request.language()),
                 checked.findings().map(CapacityReport::of).orElse(null),
                 verdict.summary(),
                 ListedCause.of(verdict.causes(), request.language()),

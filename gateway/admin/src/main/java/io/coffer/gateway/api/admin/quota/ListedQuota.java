@@ -43,7 +43,8 @@ record ListedQuota(
         @Meaning("The share of any limit from which the state is WARNING; 0 for none.")
         int softPercent,
 
-        @Meaning("OK, WARNING at the soft level, or FULL at a limit.")
+        @Meaning(
+                "OK, WARNING at the soft level, or FULL at a limit and while it has no room for a write that it has refused in the last day.")
         String state,
 
         @Meaning("The lowest authority that may change the quota.")

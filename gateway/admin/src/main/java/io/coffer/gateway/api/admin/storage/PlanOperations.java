@@ -6,8 +6,10 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.PerSiteScheme;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -16,6 +18,7 @@ import io.coffer.gateway.feature.durability.Losses;
 import io.coffer.gateway.feature.durability.ProtectionPlan;
 import io.coffer.gateway.feature.durability.ProtectionPlan.Outlook;
 import io.coffer.gateway.feature.durability.SiteLoss;
+import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.RepairSurvey;
 import io.coffer.gateway.store.metadata.Protections;
 import java.math.BigDecimal;
@@ -35,7 +38,10 @@ final class PlanOperations {
     private final Protections protections;
     private final Function<NodeId, Optional<List<DiskStatus>>> disks;
 
-    PlanOperations(Protections protections, Function<NodeId, Optional<List<DiskStatus>>> disks) {
+    private final ClusterHealth health;
+
+    PlanOperations(Protections protections, Function<NodeId, Optional<List<DiskStatus>>> disks, ClusterHealth health) {
+        this.health = health;
         this.disks = disks;
         this.protections = protections;
     }
@@ -62,8 +68,14 @@ final class PlanOperations {
 
             @Nullable String rule,
             @Nullable Long diskBytes,
-            @Nullable Long usableBytes,
-            @Nullable Long freeBytes,
+
+            @Meaning("The size of all large objects that fit while a host, or else a disk, can still be rebuilt.")
+            @Nullable
+            Long usableBytes,
+
+            @Meaning("The part of that which is not used yet.") @Nullable
+            Long freeBytes,
+
             @Nullable Integer metadataMembers,
             @Nullable Long rebuildSeconds,
 
@@ -78,18 +90,24 @@ final class PlanOperations {
             @Nullable
             List<SiteLoss> siteLosses,
 
-            @Nullable List<String> notes) {}
+            @Nullable List<String> notes,
 
-    Plan ofName(AdminRequest request) throws AdminException, RequestException {
+            @Meaning(
+                    "The failures that the whole store tolerates now, as in its health. Absent for a policy that is given by its fields.")
+            @Nullable
+            List<ToleratedFailures> tolerance) {}
+
+    Plan ofName(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        List<ToleratedFailures> now = ToleratedFailures.of(health.check().verdict(), request.language());
         ClusterMap map = protections.currentMap();
         String typed = request.path("policy");
         if (!PerSiteScheme.isLike(typed)
                 || map.policies().containsKey(typed.strip().toLowerCase(Locale.ROOT))) {
-            return document(map, ProtectionOperations.find(map, typed));
+            return document(map, ProtectionOperations.find(map, typed), now);
         }
         ProtectionPolicy policy = ProtectionPolicy.of(PolicyDefinition.scheme(typed));
         PolicyDefinition.requireSitesExist(map, policy);
-        return document(map, policy);
+        return document(map, policy, now);
     }
 
     Plan ofDefinition(AdminRequest request) throws AdminException, RequestException {
@@ -97,10 +115,10 @@ final class PlanOperations {
         ProtectionPolicy policy = PolicyDefinition.read(request, "planned", protections.configured());
         PolicyDefinition.requireClassesExist(map, policy);
         PolicyDefinition.requireSitesExist(map, policy);
-        return document(map, policy);
+        return document(map, policy, null);
     }
 
-    private Plan document(ClusterMap map, ProtectionPolicy policy) {
+    private Plan document(ClusterMap map, ProtectionPolicy policy, @Nullable List<ToleratedFailures> now) {
         ProtectionPlan plan = ProtectionPlan.of(
                 map, new MemberSizes(RepairSurvey.ask(map, disks).disks()), policy, protections.configured());
         Optional<Outlook> outlook = plan.outlook();
@@ -126,6 +144,7 @@ final class PlanOperations {
                 outlook.map(Outlook::leastDurable).orElse(null),
                 outlook.map(Outlook::losses).orElse(null),
                 outlook.map(Outlook::siteLosses).orElse(null),
-                outlook.map(Outlook::notes).orElse(null));
+                outlook.map(Outlook::notes).orElse(null),
+                now);
     }
 }

@@ -11,6 +11,7 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.object.ObjectService;
@@ -31,6 +32,7 @@ public final class StorageRoutes {
             KeyRewraps rewraps,
             DeliveryParts delivery,
             Tiers tiers,
+            ClusterHealth health,
             List<Route> all) {
         Supplier<BucketSurvey> surveys = () -> new BucketSurvey(parts, delivery.openness(), keys);
         return Stream.of(
@@ -42,7 +44,7 @@ public final class StorageRoutes {
                         List.of(new OwnPermissions(parts, delivery, all).route()),
                         protection(
                                 new ProtectionOperations(parts, reach, tiers),
-                                new PlanOperations(parts.protections(), parts.disks())),
+                                new PlanOperations(parts.protections(), parts.disks(), health)),
                         keyStore(new MasterKeyOperations(reach, keys, rewraps)))
                 .flatMap(List::stream)
                 .toList();
