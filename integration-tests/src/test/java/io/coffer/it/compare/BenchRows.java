@@ -32,7 +32,8 @@ final class BenchRows {
 
     private BenchRows() {}
 
-    static Row named(String name) {
+    /** @param windows how often a row of GETs or PUTs is measured */
+    static Row named(String name, int windows) {
         Matcher delete = DELETE.matcher(name);
         if (delete.matches()) {
             return turn -> delete(turn, Integer.parseInt(delete.group(1)));
@@ -41,27 +42,31 @@ final class BenchRows {
             return BenchRows::list;
         }
         Transfer transfer = Transfer.of(name);
-        return turn -> transfer.measure(turn, "", turn.window);
+        return turn -> {
+            for (int i = 0; i < windows; i++) {
+                transfer.measure(turn, "", turn.window);
+            }
+        };
     }
 
-    /** A row of GETs or PUTs with a window of 20 seconds. */
     static Row inNewStore(String name) {
         Transfer transfer = Transfer.of(name);
-        return turn -> transfer.measure(turn, " in a new store", Duration.ofSeconds(20));
+        return turn -> transfer.measure(turn, " in a new store", turn.window);
     }
 
     static Row warmUp(Duration length) {
         return turn -> {
             turn.begin("Warm-up");
             String bucket = turn.freshBucket();
-            String fifth = " --duration %dms".formatted(length.toMillis() / 5);
-            long written = bench(turn, bucket, "put --size 4KiB --prefix d/ --objects %d" + fifth, FRESH_KEYS)
+            String part = " --duration %dms".formatted(length.toMillis() / 6);
+            long written = bench(turn, bucket, "put --size 4KiB --prefix d/ --objects %d" + part, FRESH_KEYS)
                     .path("operations")
                     .asLong();
-            bench(turn, bucket, "delete --no-prepare --prefix d/ --objects %d --concurrency 1" + fifth, written);
-            bench(turn, bucket, "mixed --size 1MiB --prefix m/ --objects 8 --concurrency 8" + fifth);
-            bench(turn, bucket, "mixed --size 4KiB --objects 200 --concurrency 16" + fifth);
-            bench(turn, bucket, "mixed --size 4KiB --objects 200 --concurrency 1" + fifth);
+            bench(turn, bucket, "delete --no-prepare --prefix d/ --objects %d --concurrency 1" + part, written);
+            bench(turn, bucket, "mixed --size 1MiB --prefix m/ --objects 8 --concurrency 8" + part);
+            bench(turn, bucket, "mixed --size 12MiB --prefix l/ --objects 8 --concurrency 3" + part);
+            bench(turn, bucket, "mixed --size 4KiB --objects 200 --concurrency 16" + part);
+            bench(turn, bucket, "mixed --size 4KiB --objects 200 --concurrency 1" + part);
         };
     }
 

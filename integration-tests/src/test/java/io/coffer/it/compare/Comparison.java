@@ -71,6 +71,12 @@ public final class Comparison implements Callable<Integer> {
     @Option(names = "--window", paramLabel = "SECONDS", description = "The length of a timed row.")
     private int window = 20;
 
+    @Option(
+            names = "--windows",
+            paramLabel = "N",
+            description = "How often a row of GETs or PUTs is measured in each round.")
+    private int windows = 1;
+
     @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Unmeasured load after each start of Coffer.")
     private int warmUp = 120;
 
@@ -100,9 +106,9 @@ public final class Comparison implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (rounds < 1 || window < 1 || !(scale > 0) || warmUp < 0 || rehearsals < 0 || delay < 0) {
+        if (rounds < 1 || window < 1 || windows < 1 || !(scale > 0) || warmUp < 0 || rehearsals < 0 || delay < 0) {
             throw new IllegalArgumentException(
-                    "--rounds, --window and --scale must be positive, and --warm-up, --rehearsals and --delay not negative");
+                    "--rounds, --window, --windows and --scale must be positive, and --warm-up, --rehearsals and --delay not negative");
         }
         List<String> names = words(rows.orElse(single ? SINGLE_ROWS : CLUSTER_ROWS));
         List<String> columns = words(stores);
@@ -149,7 +155,7 @@ public final class Comparison implements Callable<Integer> {
                 case "restart" -> loads.add(Turn::measureRestart);
                 default -> {
                     List<Row> features = Feature.rows(name, rehearsals);
-                    loads.addAll(features.isEmpty() ? List.of(BenchRows.named(name)) : features);
+                    loads.addAll(features.isEmpty() ? List.of(BenchRows.named(name, windows)) : features);
                 }
             }
         }
@@ -192,7 +198,7 @@ public final class Comparison implements Callable<Integer> {
 
     private void describe(Table table, Testbed testbed, List<String> columns, List<Product> products) throws Exception {
         table.note(
-                ("Each cell has the median of its rounds (%d), with the lowest and the highest value. In each round, the"
+                ("Each cell has the median of its rounds (%d) and windows, with the lowest and the highest value. In each round, the"
                                 + " stores take turns, and each starts empty.")
                         .formatted(rounds));
         table.note("Timed rows last %d s, and the scale is %s. Coffer first gets %d s of unmeasured load."
