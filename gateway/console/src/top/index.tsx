@@ -72,6 +72,8 @@ function columns(ranking: Ranking, sort: (typeof ORDERS)[number]): Column<Row>[]
       wideOnly: sort !== "latency",
       format: (millis) => `${decimal(millis)}\u00a0ms`,
     }),
-    ...(ranking === "disks" ? [] : [textColumn<Row>(t.lastError, (row) => row.lastError, { width: 200, wideOnly: true })]),
+    ...(ranking === "disks"
+      ? []
+      : [textColumn<Row>(t.lastError, (row) => row.lastError, { width: 200, wideOnly: true })]),
   ];
 }

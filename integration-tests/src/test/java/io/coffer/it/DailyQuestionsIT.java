@@ -72,7 +72,7 @@ class DailyQuestionsIT {
     private void theErrorsAreRankedAndRecorded(Store lab) throws IOException {
         assertThat(admin("top --sort errors --limit 1"))
                 .containsPattern(lab.accessKey() + " +lab +3 .* 1 .*QuotaExceeded")
-                .contains("campus:results", "127.0.0.1", "/data")
+                .contains("results", "127.0.0.1", "/data")
                 .doesNotContain("payroll");
         assertThat(admin("top")).contains("payroll", StoreProcess.ACCESS_KEY);
 
@@ -87,7 +87,7 @@ class DailyQuestionsIT {
                 process.admin().toString(),
                 "top");
         assertThat(ofTenant)
-                .contains(lab.accessKey(), "campus:results")
+                .contains(lab.accessKey(), "results")
                 .doesNotContain("payroll", StoreProcess.ACCESS_KEY, "DISK");
 
         await().untilAsserted(() -> assertThat(admin("usage report --by account"))

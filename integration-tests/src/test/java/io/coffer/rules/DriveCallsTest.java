@@ -57,6 +57,7 @@ final class DriveCallsTest {
                         "LocateSocket",
                         "NativeMemory", // It and the next ones use only memory, sockets or the files of tests.
                         "ArpTable",
+                        "ProcessorMeter",
                         "LaneBuffers",
                         "NotifySocket",
                         "IndexMemory",

@@ -16,10 +16,9 @@ public final class Timing {
     public static final Timing NONE = new Timing(null);
 
     private static final Work.Scope UNTIMED = () -> {};
-    private static final int PHASES = Phase.values().length;
 
     private final @Nullable Thread owner;
-    private final long[] nanos = new long[PHASES];
+    private final long[] nanos = new long[Phase.values().length];
     private final Map<DiskId, DiskUse> disks = new HashMap<>();
     private Phase phase = Phase.GATEWAY;
     private long sinceNanos = System.nanoTime();

@@ -21,7 +21,7 @@ public enum HeapShare {
     RAFT_SEGMENTS(16, 64, 128, 1024),
     MAP_CHANGES(1, 4, 16, 16),
     REMOTE_ANSWERS(8, 20, 64, 64),
-    TIER_BLOCKS(8, 20, 128, 512),
+    TIER_BLOCKS(8, 18, 118, 512),
     ACCESS_LOG(4, 12, 64, 64),
     INVENTORY_FILE(1, 4, 8, 8),
     SUPPORT_BUNDLE(2, 8, 32, 32),
@@ -50,7 +50,7 @@ public enum HeapShare {
     LOSS_SEARCH(1, 8, 48, 48),
     RESCUE(1, 4, 20, 20),
     ARCHIVE_ORDERS(1, 6, 30, 30),
-    PROVEN_EXTENTS(1, 2, 8, 8),
+    PROVEN_EXTENTS(0.625, 2, 8, 8),
     KEY_USES(1, 3, 20, 20),
     TRAFFIC_COUNTS(1, 4, 25, 25);
 

@@ -74,7 +74,7 @@ class RepairStatusTest {
     void aVolumeWhoseMembersHaveRestartedIsReadableIfEveryWriteQuorumHasOneOfThem() {
         volume(restarted(), restarted(), restarted());
         volume(restarted(), restarted(), in(Node.State.LOST));
-        assertThat(status()).isEqualTo(new RepairStatus(2, 0, 0, 2, 0, 5, 1));
+        assertThat(status()).isEqualTo(new RepairStatus(2, 0, 1, 1, 0, 5, 1));
 
         volumes.clear();
         volume(restarted(), in(Node.State.DOWN), in(Node.State.DOWN));

@@ -194,7 +194,7 @@ final class FeatureLayer implements Measured {
                 parts.outbound().configured(),
                 clock)));
         inspection = Inspection.of(parts.local(), parts.sealer().sealer(), store.maps::latest);
-        load = new Load(inspection.peers(), store.maps::latest, Ticker.SYSTEM);
+        load = new Load(inspection.peers(), store.maps::latest, store.buckets::tenantOf, Ticker.SYSTEM);
         bottlenecks = new BottleneckWatch(new BottleneckWatch.Parts(
                 load, inspection.processes(), metadata, store.maps::latest, store::disksOf, clock));
         jobs.add(_ -> bottlenecks.job());

@@ -54,6 +54,7 @@ final class CacheLimitsTest {
                         HeapShare.EVENT_MARKS,
                         HeapShare.PROVEN_EXTENTS)
                 .forEach(share -> shares.add(share.bytes()));
+        shares.addAll(Collections.nCopies(4, HeapShare.LOAD_RANKINGS.bytes() / 4));
         shares.add(HeapShare.ARCHIVE_ORDERS.bytes() / 4);
         assertThat(limits).hasSizeGreaterThan(10);
         for (Long limit : limits) {

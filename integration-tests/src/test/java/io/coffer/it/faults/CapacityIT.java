@@ -86,7 +86,7 @@ class CapacityIT {
         cluster.admin(0, "node", "lost", "node-4-dataserver");
         await().atMost(SOON).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
             JsonNode status = cluster.adminStatus(0);
-            assertThat(status.path("unhealthyVolumes").asInt(-1))
+            assertThat(status.path("degradedVolumes").asInt(-1))
                     .as(status.toString())
                     .isZero();
         });

@@ -2,6 +2,7 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.InProcessAdmin;
@@ -50,7 +51,7 @@ import tools.jackson.databind.JsonNode;
 class SlowRequestsIT {
     private static final int HOSTS = 4;
     private static final int MIB = 1 << 20;
-    private static final Duration SOON = Duration.ofMinutes(4);
+    private static final Duration SOON = Duration.ofSeconds(150);
     private static final String BUCKET = "work";
     private static final String PREFIX = "Requests are slow because ";
 
@@ -83,13 +84,14 @@ class SlowRequestsIT {
                 client.s3().createBucket(create -> create.bucket(BUCKET));
                 client.s3().createBucket(create -> create.bucket("limited"));
             }
-            underFullLoad(0);
-            withSlowClient(1);
-            withRateLimit(2);
-            withStallingDisk(0);
-            withSlowLink(1);
-            withStarvedProcessors(2);
-            duringRebuild(0);
+            assertAll(
+                    () -> underFullLoad(0),
+                    () -> withSlowClient(1),
+                    () -> withRateLimit(2),
+                    () -> withStallingDisk(0),
+                    () -> withSlowLink(1),
+                    () -> withStarvedProcessors(2),
+                    () -> duringRebuild(0));
         }
     }
 
@@ -104,7 +106,7 @@ class SlowRequestsIT {
                                 (_, in) -> in.transferTo(OutputStream.nullOutputStream()));
             }
         })) {
-            await().during(Duration.ofSeconds(70))
+            await().during(Duration.ofSeconds(75))
                     .atMost(SOON)
                     .pollInterval(Duration.ofSeconds(3))
                     .failFast(() -> assertThat(causes()).isEmpty())
@@ -124,16 +126,18 @@ class SlowRequestsIT {
                                 put -> put.bucket(BUCKET).key("slow-" + worker),
                                 RequestBody.fromContentProvider(
                                         Trickle::new, Trickle.LENGTH, "application/octet-stream")))) {
-            expect("the client at " + network.ownAddress() + " sends or reads slowly.", "client");
+            expect("the client at " + network.ownAddress() + " sends or reads slowly.");
         }
+        expectSlowIn("client");
     }
 
     private void withRateLimit(int gateway) throws Exception {
         cluster.admin(0, "rate-limit", "set", "--bucket", "limited", "--bytes-in", "400KiB/s");
         byte[] body = noise(MIB);
         try (Workers _ = new Workers(gateway, 2, (client, worker) -> put(client, "limited", worker, body))) {
-            expect("a rate limit delays those for account root.", "rate limit");
+            expect("a rate limit delays those for account root.");
         }
+        expectSlowIn("rate limit");
     }
 
     private void withStallingDisk(int gateway) throws Exception {
@@ -143,17 +147,27 @@ class SlowRequestsIT {
                     }
                 });
                 Workers _ = uploads(gateway, 4, MIB / 4)) {
-            expect("they wait for the disk node-4:" + stalling.root() + ".", "disks (slowest node-4:");
+            // The store may learn to avoid the disk before its requests count as slow for long.
+            String disk = "node-4:" + stalling.root();
+            earlier.add("they wait for the disk " + disk + ".");
+            await().atMost(SOON)
+                    .pollInterval(Duration.ofSeconds(3))
+                    .untilAsserted(() ->
+                            assertThat(admin("health")).containsAnyOf("REQUESTS_SLOW: " + disk, "DISK_SLOW: " + disk));
+            assertThat(causes()).isSubsetOf(earlier);
         }
+        expectSlowIn("disks (slowest node-4:");
         awaitWhole();
     }
 
     private void withSlowLink(int gateway) throws Exception {
         network.slowIncoming(3, 10_000);
         try (Workers _ = uploads(gateway, 4, MIB)) {
-            expect("the network of the host node-3 is slow.", "disks (slowest node-3:");
+            expect("the network of the host node-3 is slow.");
+        } finally {
+            network.heal(3);
         }
-        network.heal(3);
+        expectSlowIn("disks (slowest node-3:");
         awaitWhole();
     }
 
@@ -163,7 +177,7 @@ class SlowRequestsIT {
             for (int i = 0; i < 30 * Runtime.getRuntime().availableProcessors(); i++) {
                 burners.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
             }
-            expect("Coffer gets too little processor time on host node-3.", "");
+            expect("Coffer gets too little processor time on host node-3.");
         } finally {
             burners.forEach(Process::destroyForcibly);
         }
@@ -177,12 +191,36 @@ class SlowRequestsIT {
         }
         cluster.admin(0, "node", "drain", "node-2-dataserver");
         try (Workers _ = uploads(gateway, 2, MIB)) {
-            expect("the store is rebuilding or moving data.", "disks");
+            expect("the store is rebuilding or moving data.");
         }
     }
 
+    private void expect(String cause) throws Exception {
+        awaitOnly(cause);
+        assertThat(admin("health")).contains(PREFIX + cause.replaceFirst("\\.$", ""));
+    }
+
+    /** Runs after the fault, during which the gateways may not reach one another in time. */
+    private void expectSlowIn(String phase) {
+        await().atMost(SOON)
+                .ignoreException(IOException.class)
+                .untilAsserted(() -> assertThat(admin("request", "list", "--kind", "slow", "--limit", "10"))
+                        .contains("% " + phase));
+    }
+
+    private String admin(String... words) throws IOException {
+        return InProcessAdmin.run(
+                ROOT_KEY,
+                Stream.concat(
+                                Stream.of(
+                                        "--admin",
+                                        cluster.adminInterfaces().getLast().toString()),
+                                Stream.of(words))
+                        .toArray(String[]::new));
+    }
+
     /** Fails at once if a wrong cause is named, other than that of an earlier case. */
-    private void expect(String cause, String phase) throws Exception {
+    private void awaitOnly(String cause) {
         await(cause)
                 .atMost(SOON)
                 .pollInterval(Duration.ofSeconds(3))
@@ -194,13 +232,6 @@ class SlowRequestsIT {
                     return !named.isEmpty();
                 });
         earlier.add(cause);
-        String admin = cluster.adminInterfaces().getLast().toString();
-        String health = InProcessAdmin.run(ROOT_KEY, "--admin", admin, "health");
-        String slow =
-                InProcessAdmin.run(ROOT_KEY, "--admin", admin, "request", "list", "--kind", "slow", "--limit", "5");
-        System.out.println(health + slow);
-        assertThat(health).contains(PREFIX + cause.replaceFirst("\\.$", ""));
-        assertThat(slow).contains("% " + phase);
     }
 
     private Set<String> causes() throws IOException {

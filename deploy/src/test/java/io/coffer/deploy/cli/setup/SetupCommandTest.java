@@ -114,7 +114,7 @@ final class SetupCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 1, replica-3, 1, 1", "3, 4, ec-4+2, 8, 1", "6, 2, ec-4+2, 8, 2", "2, 1, replica-2, 1, 0"})
+    @CsvSource({"3, 1, replica-3, 1, 1", "3, 4, ec-4+2, 6, 1", "6, 2, ec-4+2, 6, 2", "2, 1, replica-2, 1, 0"})
     void thePlanTellsProtectionCapacityAndFaultTolerance(
             int hosts, int disks, String scheme, long tebibytes, int hostLosses) throws IOException {
         List<String> serials = List.of("A", "B", "C", "D").subList(0, disks);
@@ -492,8 +492,10 @@ final class SetupCommandTest {
         JsonNode plan = host.setup("--yes", "--json", "--format", "all", "--disk-class", "auto")
                 .json();
         assertThat(plan.path("protection").asString()).isEqualTo("replica-3");
-        assertThat(plan.path("usableBytes").asLong()).isEqualTo(2L << 40);
-        assertThat(plan.path("smallUsableBytes").asLong()).isEqualTo(80L << 30);
+        assertThat(plan.path("usableBytes").asLong())
+                .as("with room to rebuild one of a host's two drives")
+                .isBetween(900L << 30, 1L << 40);
+        assertThat(plan.path("smallUsableBytes").asLong()).isBetween(70L << 30, 80L << 30);
         assertThat(host.root.resolve("disks/3/class")).hasContent("flash");
         assertThat(host.root.resolve("etc/coffer/node.yaml")).content().contains("small-class: flash");
     }

@@ -16,7 +16,8 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
         answers.put("GET /v1/status", """
                 {"summary":"The host h is down. Reads work.","redundancy":"DEGRADED","version":"1.2.3","ready":true,
                  "encryption":{"summary":"every object is encrypted with the built-in key"},
-                 "hosts":3,"hostsDown":1,"nodes":9,"nodesDown":3,"healthyDisks":6,"tolerance":[{"present":4}],
+                 "hosts":3,"hostsDown":1,"nodes":9,"nodesDown":3,"healthyDisks":6,
+                 "tolerance":[{"domain":"disk","present":4,"failures":0,"limitedByMetadata":false,"reason":""}],
                  "capacity":{"totalBytes":900,"freeBytes":600,"usableBytes":200,"dataBytes":10,"otherBytes":190,"unknownBytes":100},
                  "causes":[{"kind":"HOST_DOWN","severity":"WARNING","subject":"h","since":"noon","problem":"The host h is down.",
                             "impact":"Reads work.","remedy":"Start it.","consequences":[{"kind":"NODE_DOWN"},{"kind":"NODE_DOWN"}]}],
@@ -48,7 +49,8 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
     @Test
     void theStatusCountsEachWorkingDirectoryOfOneDevice() {
         answers.put("GET /v1/status", """
-                {"nodes":1,"nodesDown":0,"healthyDisks":2,"readOnlyDisks":1,"failedDisks":1,"tolerance":[{"present":1}]}""");
+                {"nodes":1,"nodesDown":0,"healthyDisks":2,"readOnlyDisks":1,"failedDisks":1,
+                 "tolerance":[{"domain":"disk","present":1,"failures":0,"limitedByMetadata":false,"reason":""}]}""");
         assertThat(run("status")).isZero();
         assertThat(out.toString()).contains("3 of 4 working");
     }

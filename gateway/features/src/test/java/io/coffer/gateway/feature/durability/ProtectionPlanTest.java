@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.coffer.common.cluster.ClusterMap;
@@ -68,6 +69,11 @@ final class ProtectionPlanTest {
         groups.add(new MetadataGroup(GroupId.SYSTEM, ids.subList(0, 3)));
     }
 
+    /** A disk counts as nearly full while 2 % of it are free, and as much of its used space is its reserve. */
+    private static long withoutMargin(long bytes) {
+        return bytes - bytes / 25;
+    }
+
     private ClusterMap map() {
         return ClusterMap.of(1, nodes, disks, List.of(), groups);
     }
@@ -92,8 +98,9 @@ final class ProtectionPlanTest {
         ProtectionPolicy policy = new ProtectionPolicy("home", copies, copies, 0, null, Sites.parse("site1"));
         ProtectionPlan.Outlook outlook = outlook(policy);
         assertThat(outlook.diskBytes()).isEqualTo(6 * TIB);
-        assertThat(outlook.space().total()).isEqualTo(2 * TIB);
-        assertThat(UsableSpace.of(map().withPolicies(List.of(policy)), "home")).isEqualTo(outlook.space());
+        assertThat(outlook.space().total()).isCloseTo(withoutMargin(2 * TIB), within(64L));
+        assertThat(UsableSpace.forClients(map().withPolicies(List.of(policy)), "home"))
+                .isEqualTo(outlook.space());
         assertThat(outlook.losses().getLast().reads()).as("sites").isZero();
         assertThat(outlook("replica-3").losses().getLast().reads()).isOne();
     }
@@ -103,11 +110,13 @@ final class ProtectionPlanTest {
         hosts(6, 6, 4);
         metaservers(5);
         ProtectionPlan.Outlook outlook = outlook("ec-4+2");
-        assertThat(outlook.space()).isEqualTo(new UsableSpace(16 * TIB, 8 * TIB));
+        assertThat(outlook.space().total()).isCloseTo(withoutMargin(16 * TIB), within(64L));
+        assertThat(outlook.space().free()).isCloseTo(withoutMargin(8 * TIB), within(64L));
         assertThat(outlook.metadataMembers()).isEqualTo(5);
         assertThat(outlook.losses())
                 .startsWith(
-                        new Losses("disk", 6, 1, 2, 2, 0, ALL_PARTS),
+                        new Losses("disk", 6, 1, 2, 2, 0, "large objects; small objects"),
+                        new Losses("system disk", 5, 2, 2, 2, 0, "metadata and inlined objects"),
                         new Losses("host", 6, 1, 2, 2, 0, ALL_PARTS),
                         new Losses("rack", 1, 0, 0, 0, 0, ALL_PARTS));
         assertThat(outlook.rebuildSeconds())
@@ -126,8 +135,9 @@ final class ProtectionPlanTest {
         hosts(3, 3, 1, 1, 1);
         metaservers(3);
         List<Losses> losses = outlook("ec-4+2").losses();
-        assertThat(losses.get(0)).isEqualTo(new Losses("disk", 9, 1, 1, 1, 1, "metadata and inlined objects"));
-        assertThat(losses.get(1))
+        assertThat(losses.get(0)).isEqualTo(new Losses("disk", 9, 2, 2, 2, 1, "large objects; small objects"));
+        assertThat(losses.get(1)).isEqualTo(new Losses("system disk", 3, 1, 1, 1, 0, "metadata and inlined objects"));
+        assertThat(losses.get(2))
                 .isEqualTo(new Losses("host", 3, 0, 1, 1, 0, "large objects; metadata and inlined objects"));
     }
 
@@ -148,7 +158,7 @@ final class ProtectionPlanTest {
     void codedWritesGoOnInTheVolumesThatALossSpares() {
         hosts(14, 14, 1);
         metaservers(5);
-        assertThat(outlook("ec-4+2").losses().get(1)).isEqualTo(new Losses("host", 14, 2, 2, 2, 2, ALL_PARTS));
+        assertThat(outlook("ec-4+2").losses().get(2)).isEqualTo(new Losses("host", 14, 2, 2, 2, 2, ALL_PARTS));
     }
 
     @Test
@@ -214,7 +224,9 @@ final class ProtectionPlanTest {
         metaservers(3);
         assertThat(siteLosses(perSite("uk:3,us:2"))).containsExactly("uk false NONE NONE", "us true ALL NONE");
         assertThat(siteLosses(perSite("uk:3,us:2:async"))).containsExactly("uk false NONE NONE", "us true ALL ALL");
-        assertThat(outlook(perSite("uk:3,us:2")).space().total()).isEqualTo(8 * TIB / 3);
+        assertThat(outlook(perSite("uk:3,us:2")).space().total())
+                .as("what three of the four hosts in uk take")
+                .isCloseTo(withoutMargin(2 * TIB), within(64L));
     }
 
     @Test
@@ -270,15 +282,17 @@ final class ProtectionPlanTest {
         ProtectionScheme copies = ProtectionScheme.parse("replica-3");
         ProtectionPlan.Outlook mixed = outlook(new ProtectionPolicy(
                 "mixed", copies, copies, 1 << 20, null, Sites.ANY, false, DiskClass.DEFAULT, flash));
-        assertThat(mixed.space().total()).isEqualTo(16 * TIB);
-        assertThat(mixed.losses().get(1)).isEqualTo(new Losses("host", 6, 1, 1, 1, 0, "small objects"));
+        assertThat(mixed.space().total())
+                .as("what five of the six hosts take")
+                .isCloseTo(withoutMargin(40 * TIB / 3), within(64L));
+        assertThat(mixed.losses().get(2)).isEqualTo(new Losses("host", 6, 1, 1, 1, 0, "small objects"));
         assertThat(mixed.notes().get(0)).startsWith("Class flash takes about 1.07 TiB");
         assertThat(mixed.notes().get(1))
                 .startsWith("In class flash, small objects tolerate the loss of 1 host, and in class default of 2.");
         ProtectionPlan.Outlook inverse = outlook(new ProtectionPolicy(
                 "inverse", copies, copies, 1 << 20, null, Sites.ANY, false, flash, DiskClass.DEFAULT));
         assertThat(inverse.diskBytes()).isEqualTo(4 * TIB);
-        assertThat(inverse.losses().get(1).weakest()).isEqualTo("large objects; small objects");
+        assertThat(inverse.losses().get(2).weakest()).isEqualTo("large objects; small objects");
         assertThat(inverse.notes().get(1)).startsWith("Small objects may stay in class default");
     }
 }

@@ -45,7 +45,7 @@ class RecentRequestsTest {
                         millis * 1_000_000,
                         true,
                         "",
-                        "",
+                        null,
                         Timing.NONE),
                 now++);
     }

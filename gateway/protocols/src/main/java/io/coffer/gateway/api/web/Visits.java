@@ -292,7 +292,7 @@ public final class Visits {
                         nanos,
                         sent >= 0,
                         "",
-                        bucket == null ? "" : bucket.qualifiedName(),
+                        bucket,
                         timing));
         if (refusal != null && !AuditEvent.isEveryday(refusal.error().status())) {
             parts.audit().record(audited(host, visit).refused(refusal));

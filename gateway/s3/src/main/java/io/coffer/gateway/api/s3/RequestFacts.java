@@ -24,7 +24,7 @@ final class RequestFacts {
     private @Nullable Request request;
     private @Nullable AccessQuestion question;
     private @Nullable String bucket;
-    private String foundBucket = "";
+    private @Nullable Bucket foundBucket;
     private String operation = NO_OPERATION;
     private @Nullable String attempted;
     private Identity identity = Identity.ANONYMOUS;
@@ -50,12 +50,13 @@ final class RequestFacts {
     /** Notes the bucket that the request turned out to mean, and returns it. */
     Bucket found(Bucket meant) {
         this.bucket = meant.qualifiedName();
-        this.foundBucket = bucket;
+        this.foundBucket = meant;
         return meant;
     }
 
-    /** The qualified name of the request's bucket; empty unless that exists. */
-    String foundBucket() {
+    /** Null unless the request's bucket exists. */
+    @Nullable
+    Bucket foundBucket() {
         return foundBucket;
     }
 

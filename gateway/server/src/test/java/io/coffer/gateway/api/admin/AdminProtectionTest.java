@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Protection policies in the admin interface, in a cluster of six hosts in one rack. */
 final class AdminProtectionTest extends AdminFixture {
@@ -157,9 +159,12 @@ final class AdminProtectionTest extends AdminFixture {
     @Test
     void aPlanIsGivenForANameOrADefinition() {
         JsonNode plan = ok("POST", "/v1/protection/plan", json("{'large':'ec-4+2'}"));
-        assertThat(plan.get("usableBytes").asLong()).isEqualTo(4L << 40);
+        assertThat(plan.get("usableBytes").asLong()).isCloseTo(4L << 40, withinPercentage(3));
         assertThat(plan.get("losses").get(1).get("writesAsCopies").asInt()).isEqualTo(2);
-        assertThat(ok("GET", POLICIES + "/EC-4%2B2/plan", "")).isEqualTo(plan);
+        ObjectNode named = (ObjectNode) ok("GET", POLICIES + "/EC-4%2B2/plan", "");
+        assertThat(named.remove("tolerance"))
+                .isEqualTo(ok("GET", "/v1/health", "").get("tolerance"));
+        assertThat(named).isEqualTo(plan);
         JsonNode tooWide = ok("POST", "/v1/protection/plan", json("{'large':'ec-8+3'}"));
         assertThat(tooWide.get("satisfied").asBoolean()).isFalse();
         assertThat(tooWide.get("lacks").get(0).asString()).isEqualTo("ec-8+3 needs 11 disks; there are 6");

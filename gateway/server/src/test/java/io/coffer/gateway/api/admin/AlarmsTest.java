@@ -286,14 +286,15 @@ final class AlarmsTest extends AdminFixture {
         assertThat(report().at("/tolerance/0/limitedByMetadata").asBoolean()).isFalse();
         groups.add(new MetadataGroup(GroupId.SYSTEM, voters));
         expect();
-        assertThat(report().at("/tolerance/0/limitedByMetadata").asBoolean()).isTrue();
+        assertThat(report().at("/tolerance/0/limitedByMetadata").asBoolean()).isFalse();
+        assertThat(report().at("/tolerance/1/reason").asString()).isEqualTo("The metadata need 2 of their 3 copies.");
         assertThat(Tolerance.of(group.map(), Set.of(GroupId.SYSTEM), true, false))
                 .extracting(Tolerance::failures)
-                .containsExactly(0, 0);
-        assertThat(tolerance()).isEqualTo("1 disk, 1 host");
+                .containsExactly(2, 0, 0);
+        assertThat(tolerance()).isEqualTo("2 disk, 1 system disk, 1 host");
         groups.set(0, groups.getFirst().withBehind(List.of(node(5))));
         expect(AlarmKind.METADATA_DEGRADED);
-        assertThat(tolerance()).isEqualTo("0 disk, 0 host");
+        assertThat(tolerance()).isEqualTo("2 disk, 0 system disk, 0 host");
     }
 
     @Test

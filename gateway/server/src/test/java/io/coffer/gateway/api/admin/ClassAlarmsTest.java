@@ -176,7 +176,9 @@ final class ClassAlarmsTest extends AdminFixture {
         hard.forEach(disk -> group.given().disk(disk.withClass(FLASH)));
         expect("CRITICAL NO_OPEN_VOLUME disk class default");
         group.tell(new ProtectionCommand.SetDefaultPolicy(null, "fast"));
-        assertThat(expect().at("/capacity/usableBytes").asLong()).isEqualTo(90_900);
+        assertThat(expect().at("/capacity/usableBytes").asLong())
+                .as("without the margin of 2 %")
+                .isEqualTo(88_880);
     }
 
     @Test

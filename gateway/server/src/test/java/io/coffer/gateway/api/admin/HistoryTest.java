@@ -66,7 +66,7 @@ final class HistoryTest extends AdminFixture {
                             millis * 1_000_000,
                             true,
                             "",
-                            "",
+                            null,
                             Timing.NONE));
         }
     }

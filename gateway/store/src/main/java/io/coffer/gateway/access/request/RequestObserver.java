@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.request;
 
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.trace.Timing;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.sender.Identity;
@@ -22,7 +23,7 @@ public interface RequestObserver {
      * @param sent bytes of the body that were sent
      * @param complete whether the whole response was handed to the network
      * @param claimed the access key that the sender has named without proving it; empty for none
-     * @param bucket the qualified name of its bucket; empty unless that exists
+     * @param bucket null unless its bucket exists
      * @param timing its phases have ended
      */
     record Answered(
@@ -40,7 +41,7 @@ public interface RequestObserver {
             long nanos,
             boolean complete,
             String claimed,
-            String bucket,
+            @Nullable Bucket bucket,
             Timing timing) {
         private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
         private static final long NANOS_PER_BYTE = 100;

@@ -51,7 +51,7 @@ public record UsableSpace(long total, long free) {
 
     /**
      * The space that all reports show: the bytes that clients can write while the largest host can still be rebuilt on the others. If these have no place
-     * for its members, the room is kept for the largest drive instead. Writes continue beyond it.
+     * for its members, or less than half of the space, the room is kept for the largest drive instead, on the same terms. Writes continue beyond it.
      */
     public static UsableSpace forClients(ClusterMap map, String policy) {
         return ofPolicy(map, policy, (domains, part) -> withRoomToRebuild(domains, part, UsableSpace::dataOn));
@@ -107,6 +107,7 @@ public record UsableSpace(long total, long free) {
     private static UsableSpace withRoomToRebuild(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> data) {
         List<Disk> all = domains.within(kind.filter()).serving();
         Spread spread = domains.spread(kind);
+        long whole = ofDisks(domains, kind, all, _ -> 0).total;
         List<Disk> lost = Stream.of(FailureDomain.HOST, FailureDomain.DISK)
                 .flatMap(level -> split(domains, level, all).stream()
                         .max(Comparator.comparingLong(disks -> sum(disks, Disk::totalBytes)))
@@ -114,6 +115,7 @@ public record UsableSpace(long total, long free) {
                 .filter(disks ->
                         spread.room(without(disks, all).stream().map(Disk::id).toList())
                                 >= kind.scheme().width())
+                .filter(disks -> 2 * ofDisks(domains, kind, without(disks, all), _ -> 0).total >= whole)
                 .findFirst()
                 .orElse(List.of());
         UsableSpace left = ofDisks(domains, kind, without(lost, all), Disk::nearlyFullBytes);

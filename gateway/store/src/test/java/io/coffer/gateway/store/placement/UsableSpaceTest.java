@@ -51,6 +51,16 @@ class UsableSpaceTest {
     }
 
     @Test
+    void aSmallDiskDoesNotShrinkTheSpaceToItsOwnSize() {
+        List<Disk> disks = List.of(
+                disk(1, Disk.State.HEALTHY, 1000, 980),
+                disk(2, Disk.State.HEALTHY, 1000, 980),
+                disk(3, Disk.State.HEALTHY, 50, 49));
+        ClusterMap map = ClusterMap.of(1, List.of(new Node(NODE, "site/rack/node", "")), disks, List.of());
+        assertThat(UsableSpace.forClients(map, "replica-2").free()).isEqualTo(984);
+    }
+
+    @Test
     void everyDiskCountsOnlyForWhatItCanDo() {
         ClusterMap map = ClusterMap.of(
                 1,

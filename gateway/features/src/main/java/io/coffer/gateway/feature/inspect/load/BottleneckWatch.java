@@ -55,6 +55,7 @@ public final class BottleneckWatch {
     /** The causes that this gateway has found, with the times of their last checks. */
     private volatile Map<Bottleneck, Long> own = Map.of();
 
+    private Optional<Bottleneck> suspected = Optional.empty();
     private boolean hasRows;
 
     /** @param disks the report of a node on its disks; empty if it does not answer */
@@ -84,15 +85,22 @@ public final class BottleneckWatch {
         return List.copyOf(recent(stored.read().value(), own).keySet());
     }
 
-    /** One step of the job. */
+    /**
+     * One step of the job. A check compares the last minute with measurements of the present, so it can err just after a fault has ended. Checks therefore
+     * stop with the slow requests, and a cause counts only if two in a row find it.
+     */
     public void step() {
         Load load = parts.load();
         hasRows = load.forgetIdle();
-        load.slow
-                .ifLasting(load.nowNanos())
-                .map(this::examine)
-                .flatMap(Diagnosis::bottleneck)
-                .ifPresent(this::share);
+        boolean goesOn = load.slow.pollNew();
+        Optional<SlowRequests.Minute> minute = load.slow.ifLasting(load.nowNanos());
+        if (minute.isEmpty()) {
+            suspected = Optional.empty();
+        } else if (goesOn) {
+            Optional<Bottleneck> found = examine(minute.get()).bottleneck();
+            found.filter(_ -> found.equals(suspected)).ifPresent(this::share);
+            suspected = found;
+        }
     }
 
     private Diagnosis examine(SlowRequests.Minute minute) {
@@ -106,7 +114,7 @@ public final class BottleneckWatch {
         return new Diagnosis(
                 minute,
                 map,
-                load.disks.rows("", map::label, now),
+                load.disks.rows(_ -> true, map::label, now),
                 accessTimes(map),
                 processors,
                 nodes.getFirst().id(),

@@ -170,9 +170,12 @@ record Diagnosis(
         return sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2];
     }
 
+    /** Rebalancing gives way to clients, so it does not explain why a busy store is slow. */
     private Stream<Member> beingFilled() {
+        boolean isLoaded = isBusy() || isSaturated(self);
         return map.volumesBehind().stream()
                 .flatMap(volume -> volume.members().stream())
+                .filter(member -> !(isLoaded && member.rebalancing()))
                 .filter(member -> member.isBehindFromTheStart() && map.answers(member.location()));
     }
 

@@ -3,14 +3,17 @@ package io.coffer.gateway.feature.inspect.load;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.Activity;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.trace.Timing;
 import io.coffer.common.trace.Timing.Phase;
 import io.coffer.gateway.access.request.RequestObserver;
+import io.coffer.gateway.access.share.RequestPlaces;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.peer.Omission;
 import io.coffer.gateway.store.peer.Peers;
@@ -18,7 +21,9 @@ import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +47,7 @@ public final class Load implements RequestObserver {
     private final Ranking<String> buckets = new Ranking<>();
     private final Peers peers;
     private final Supplier<ClusterMap> map;
+    private final RequestPlaces.Owners owners;
     private final Ticker ticker;
     private final Peers.Topic<Question, Top> topic;
 
@@ -60,9 +66,10 @@ public final class Load implements RequestObserver {
 
     record Question(String tenant, LoadRow.Order order) {}
 
-    public Load(Peers peers, Supplier<ClusterMap> map, Ticker ticker) {
+    public Load(Peers peers, Supplier<ClusterMap> map, RequestPlaces.Owners owners, Ticker ticker) {
         this.peers = peers;
         this.map = map;
+        this.owners = owners;
         this.ticker = ticker;
         this.slow = new SlowRequests(ticker.nanos());
         this.activity = new Activity(ticker);
@@ -89,9 +96,10 @@ public final class Load implements RequestObserver {
         if (address != null) {
             addresses.add(new Ranking.Subject<>(tenant, address), counted, delays.nanos(Phase.CLIENT), now);
         }
-        if (!request.bucket().isEmpty()) {
+        Bucket bucket = request.bucket();
+        if (bucket != null) {
             buckets.add(
-                    new Ranking.Subject<>(BucketName.parse(request.bucket()).tenant(), request.bucket()),
+                    new Ranking.Subject<>(bucket.owner().value(), bucket.qualifiedName()),
                     new Ranking.Request("", bytes, error, request.nanos()),
                     0,
                     now);
@@ -143,16 +151,29 @@ public final class Load implements RequestObserver {
 
     private Top answer(Question question) {
         ClusterMap names = map.get();
+        String tenant = question.tenant();
+        Predicate<String> tenants = owner -> tenant.isEmpty() || tenant.equals(owner);
+        Predicate<String> accounts = owner -> tenant.isEmpty() || tenant.equals(tenantOf(owner));
         return new Top(
-                own(keys, name -> name, question),
-                own(addresses, InetAddress::getHostAddress, question),
-                own(buckets, name -> name, question),
-                own(disks, names::label, question),
+                own(keys, tenants, name -> name, question.order()),
+                own(addresses, tenants, InetAddress::getHostAddress, question.order()),
+                own(buckets, accounts, name -> name, question.order()),
+                own(disks, tenants, names::label, question.order()),
                 List.of());
     }
 
-    private <K> List<LoadRow> own(Ranking<K> ranking, Function<K, String> names, Question question) {
-        return first(ranking.rows(question.tenant(), names, ticker.nanos()).values(), question.order(), SENT_ROWS);
+    /** A failure makes this gateway one of the answer's omissions. */
+    private String tenantOf(String account) {
+        try {
+            return owners.tenantOf(new AccountId(account));
+        } catch (RequestException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private <K> List<LoadRow> own(
+            Ranking<K> ranking, Predicate<String> shown, Function<K, String> names, LoadRow.Order order) {
+        return first(ranking.rows(shown, names, ticker.nanos()).values(), order, SENT_ROWS);
     }
 
     private static List<LoadRow> first(Collection<LoadRow> rows, LoadRow.Order order, int limit) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,8 @@ final class Ranking<K> {
 
     private final Map<Subject<K>, Counted> rows = Caches.of(BYTES, BYTES_OF_ROW);
 
-    /** @param tenant the one whose administrators see the row; empty if only operators do */
-    record Subject<K>(String tenant, K name) {}
+    /** @param owner the tenant or account that decides who sees the row; empty if only operators do */
+    record Subject<K>(String owner, K name) {}
 
     /** @param error null for none */
     record Request(String account, long bytes, @Nullable String error, long nanos) {}
@@ -59,12 +60,11 @@ final class Ranking<K> {
         row.counts.add(nowNanos, 1, request.bytes(), request.error() == null ? 0 : 1, request.nanos(), delayNanos);
     }
 
-    /** @param tenant empty for all */
-    Map<K, LoadRow> rows(String tenant, Function<K, String> names, long nowNanos) {
+    Map<K, LoadRow> rows(Predicate<String> owners, Function<K, String> names, long nowNanos) {
         Map<K, LoadRow> found = new HashMap<>();
         rows.forEach((subject, row) -> {
             long[] sums = row.counts.sums(nowNanos);
-            if (sums[REQUESTS] > 0 && (tenant.isEmpty() || tenant.equals(subject.tenant()))) {
+            if (sums[REQUESTS] > 0 && owners.test(subject.owner())) {
                 found.merge(
                         subject.name(),
                         new LoadRow(

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -24,6 +25,8 @@ final class SlowRequests {
     /** The last slices in which a slow request was under way. Guarded by itself. */
     private final NavigableSet<Long> slowSlices = new TreeSet<>();
 
+    private final AtomicBoolean hasNew = new AtomicBoolean();
+
     /** @param slowNanos the time of the slow requests in each phase */
     record Minute(long requests, long bytes, Map<Phase, Long> slowNanos) {
         long allSlowNanos() {
@@ -39,6 +42,7 @@ final class SlowRequests {
     void add(RequestObserver.Answered request, long nowNanos) {
         all.add(nowNanos, 1, request.received() + request.sent(), request.nanos());
         if (request.isSlow()) {
+            hasNew.set(true);
             ofPhases.add(
                     nowNanos, PHASES.stream().mapToLong(request.timing()::nanos).toArray());
             long last = sliceOf(nowNanos);
@@ -48,6 +52,11 @@ final class SlowRequests {
                 LongStream.rangeClosed(first, last).forEach(slowSlices::add);
             }
         }
+    }
+
+    /** Whether a slow request has ended since the last call. */
+    boolean pollNew() {
+        return hasNew.getAndSet(false);
     }
 
     /** Whether slow requests were under way during most of the last minute. */

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.metadata.TestValues;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.trace.Timing;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.error.RequestError;
@@ -23,13 +27,19 @@ import org.junit.jupiter.api.Test;
 final class LoadTest {
     private static final long SECOND = 1_000_000_000L;
 
+    private static final AccountId OF_CAMPUS = new AccountId("000000000003");
+
     private final Nodes nodes = new Nodes();
     private long now;
     private final Load here = start("gw-1");
     private final Load there = start("gw-2");
 
     private Load start(String name) {
-        return new Load(nodes.start(name, Optional.empty()).peers(), () -> ClusterMap.EMPTY, () -> now);
+        return new Load(
+                nodes.start(name, Optional.empty()).peers(),
+                () -> ClusterMap.EMPTY,
+                owner -> owner.equals(OF_CAMPUS) ? "campus" : "mall",
+                () -> now);
     }
 
     private static void answer(Load gateway, String key, String bucket, int address, int status, long millis) {
@@ -51,7 +61,16 @@ final class LoadTest {
                 millis * 1_000_000,
                 true,
                 "",
-                bucket,
+                TestValues.bucket(
+                        new BucketId(1),
+                        bucket,
+                        bucket.startsWith("campus") ? OF_CAMPUS : new AccountId("000000000004"),
+                        "",
+                        0,
+                        Bucket.State.ACTIVE,
+                        Versioning.UNVERSIONED,
+                        "",
+                        List.of()),
                 timing));
     }
 
@@ -79,11 +98,11 @@ final class LoadTest {
 
     @Test
     void aTenantGetsOnlyItsOwnBuckets() {
-        answer(here, "stranger", "campus:logs", 1, 200, 10);
-        answer(there, "stranger", "mall:logs", 1, 200, 10);
+        answer(here, "stranger", "campus-logs", 1, 200, 10);
+        answer(there, "stranger", "mall-logs", 1, 200, 10);
 
         Load.Top top = here.top("campus", Order.REQUESTS, 5);
-        assertThat(top.buckets()).extracting(LoadRow::name).containsExactly("campus:logs");
+        assertThat(top.buckets()).extracting(LoadRow::name).containsExactly("campus-logs");
         assertThat(List.of(top.keys(), top.addresses(), top.disks())).allMatch(List::isEmpty);
     }
 
@@ -96,7 +115,8 @@ final class LoadTest {
             }
         }
 
-        assertThat(here.addresses.rows("", InetAddress::getHostAddress, now)).hasSizeLessThan(5000);
+        assertThat(here.addresses.rows(_ -> true, InetAddress::getHostAddress, now))
+                .hasSizeLessThan(5000);
         assertThat(here.top("", Order.REQUESTS, 1).addresses().getFirst().name())
                 .isEqualTo("10.0.0.1");
     }
