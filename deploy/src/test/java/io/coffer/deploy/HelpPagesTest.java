@@ -21,7 +21,7 @@ final class HelpPagesTest {
         Printed help = Printed.by(command + " --help");
 
         assertThat(help.exitCode()).isZero();
-        assertThat(help.out().lines()).hasSizeBetween(10, 24).allMatch(line -> line.length() <= 80);
+        assertThat(help.out().lines()).hasSizeBetween(10, 25).allMatch(line -> line.length() <= 80);
         assertThat(List.of(command + " -h", command + " help", "help " + command, command + " -hV"))
                 .allSatisfy(line -> assertThat(Printed.by(line)).isEqualTo(help));
         assertThat(Printed.by(command)).isEqualTo(new Printed(2, "", help.out()));
@@ -37,7 +37,7 @@ final class HelpPagesTest {
                 .distinct()
                 .toList();
 
-        assertThat(listed).hasSizeBetween(18, 25);
+        assertThat(listed).hasSizeBetween(18, 26);
         for (String command : listed) {
             String examples = CommonCommands.examples("coffer " + command).orElseThrow();
             assertThat(Printed.by(command + " --help").out())

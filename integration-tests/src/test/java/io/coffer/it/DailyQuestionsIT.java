@@ -58,6 +58,7 @@ class DailyQuestionsIT {
 
     private void aQuotaThatRefusesIsVisibleUntilItIsRaised(Store lab) throws IOException {
         admin("quota set --account lab --bytes 1MB");
+        assertThatThrownBy(() -> put(lab, "results", 2_000_000)).hasMessageContaining("quota");
         put(lab, "results", 600_000);
         assertThat(admin("quota list")).contains(" OK");
 
@@ -71,7 +72,7 @@ class DailyQuestionsIT {
 
     private void theErrorsAreRankedAndRecorded(Store lab) throws IOException {
         assertThat(admin("top --sort errors --limit 1"))
-                .containsPattern(lab.accessKey() + " +lab +3 .* 1 .*QuotaExceeded")
+                .containsPattern(lab.accessKey() + " +lab +4 .* 2 .*QuotaExceeded")
                 .contains("results", "127.0.0.1", "/data")
                 .doesNotContain("payroll");
         assertThat(admin("top")).contains("payroll", StoreProcess.ACCESS_KEY);
@@ -92,7 +93,7 @@ class DailyQuestionsIT {
 
         await().untilAsserted(() -> assertThat(admin("usage report --by account"))
                 .contains("ERRORS")
-                .containsPattern("lab .* 1\n"));
+                .containsPattern("lab .* 2\n"));
     }
 
     private void aSlowRequestNamesItsDelay(Store root) throws IOException {

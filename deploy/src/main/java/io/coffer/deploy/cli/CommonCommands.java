@@ -35,6 +35,7 @@ public final class CommonCommands {
             Usage: coffer admin COMMAND
             Use the store:
               status             Show whether all is well, and the alarms with their remedy.
+              top                Show who causes the load and the errors.
               bucket create      Create a bucket.
               bucket list        List the buckets.
               key create         Create an access key for an application.
@@ -119,6 +120,12 @@ public final class CommonCommands {
                       coffer admin status
                     Elsewhere, set COFFER_ACCESS_KEY and COFFER_SECRET_KEY, and name the store:
                       coffer admin status --admin https://store-1:9001 --ca ca.pem
+                    """),
+            Map.entry("coffer admin top", """
+                    Show the keys, addresses and buckets with the most errors:
+                      coffer admin top --sort errors
+                    If requests stay slow, the status names the cause:
+                      coffer admin status
                     """),
             Map.entry("coffer admin bucket create", """
                     Create a bucket, and keep its deleted and overwritten objects for 14 days:

@@ -33,7 +33,7 @@ final class Names {
         try (Held _ = Held.paths(folder)) {
             String path = vacate(folder, name);
             Folders folders = folder.export.folders();
-            if (tree.mayHave(folder, name) && folders.find(path).isPresent()) {
+            if (tree.mayHave(folder, name) ? folders.find(path).isPresent() : folders.isFolder(path)) {
                 throw exists(folder);
             }
             UploadRoom room = new UploadRoom(folders);

@@ -106,13 +106,18 @@ final class MountTest {
             List<String> before = m.list(m.top);
             m.calls.clear();
             m.contents.commit(m.names.create(m.top, "own-" + atOnce, atOnce).file());
-            assertThat(m.calls).hasSize(atOnce ? 1 : 2);
+            assertThat(m.calls).hasSize(atOnce ? 2 : 3);
 
             String name = "foreign-" + atOnce;
             m.put(name, "theirs");
             assertThat(before).doesNotContain(name);
             refused(Reason.EXISTS, () -> m.names.create(m.top, name, atOnce));
             assertThat(m.get(name)).isEqualTo("theirs");
+
+            m.pass(EXPIRY);
+            assertThat(m.list(m.top)).contains(name);
+            m.put(name + "-folder/file", "theirs");
+            refused(Reason.EXISTS, () -> m.names.create(m.top, name + "-folder", atOnce));
         }
     }
 

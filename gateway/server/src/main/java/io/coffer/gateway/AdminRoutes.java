@@ -182,6 +182,7 @@ final class AdminRoutes {
                 store.metadata,
                 store.bucketService,
                 store.protections,
+                features.spaces,
                 parts.clock(),
                 features.targets,
                 features.quotas,

@@ -238,7 +238,7 @@ final class ApiLayer {
     /** The space on the disks that get a bucket's uploads, which its default storage class may choose. */
     private UsableSpace spaceOf(Bucket bucket) throws RequestException {
         String policy = new NewObjectClasses(store.tiers.classes(), store.documents).usualPolicy(bucket);
-        return UsableSpace.forClients(store.maps.get(), store.writer.policyOf(bucket.withPolicy(policy)));
+        return features.spaces.of(store.maps.get(), store.writer.policyOf(bucket.withPolicy(policy)));
     }
 
     private SwiftService swift() {

@@ -27,6 +27,7 @@ import io.coffer.gateway.feature.delivery.cache.ObjectCache;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.feature.event.BucketEvents;
 import io.coffer.gateway.feature.health.CertificateInventory;
+import io.coffer.gateway.feature.health.ClientSpace;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.health.HardwareInventory;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
@@ -90,6 +91,7 @@ final class FeatureLayer implements Measured {
     final Inspection inspection;
     final Load load;
     final BottleneckWatch bottlenecks;
+    final ClientSpace spaces;
     final Scrapes scrapes;
     final RateLimits rateLimits;
     final RateShares rateShares;
@@ -198,6 +200,7 @@ final class FeatureLayer implements Measured {
         bottlenecks = new BottleneckWatch(new BottleneckWatch.Parts(
                 load, inspection.processes(), metadata, store.maps::latest, store::disksOf, clock));
         jobs.add(_ -> bottlenecks.job());
+        spaces = new ClientSpace(store::disksOf, clock);
         store.keys.takeover().shareWith(new RootKeyPoll(parts.roots(), inspection.peers()));
         scrapes = new Scrapes(
                 new ScrapeToken(metadata, parts.sealer().sealer(), clock),

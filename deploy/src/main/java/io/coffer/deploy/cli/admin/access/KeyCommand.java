@@ -112,7 +112,6 @@ public final class KeyCommand extends Noun {
                 }
             }
             JsonNode made = client.post(key, "keys");
-            admin.terminal().keepOutputPrivate();
             if (made.has("warning")) {
                 admin.warn(made.path("warning").asString(""));
                 if (!admin.printsJson()) {
@@ -193,7 +192,6 @@ public final class KeyCommand extends Noun {
             @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Replace the secret of the key " + accessKey + "? Its clients will need the new one.");
-        admin.terminal().keepOutputPrivate();
         return send("POST", given("overlap", overlap), "keys", accessKey, "rotate");
     }
 

@@ -88,7 +88,6 @@ public final class BackupTargetCommand extends Noun {
         }
         try (AdminClient client = admin.client()) {
             JsonNode target = client.post(wanted, "backup-targets");
-            admin.terminal().keepOutputPrivate();
             target.path("warnings").forEach(warning -> admin.warn(warning.asString("")));
             if (admin.printsJson()) {
                 admin.print(target);

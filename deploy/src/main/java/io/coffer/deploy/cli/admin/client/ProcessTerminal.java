@@ -2,7 +2,6 @@ package io.coffer.deploy.cli.admin.client;
 
 import io.coffer.common.io.ProcessFiles;
 import java.io.Console;
-import java.io.File;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -45,14 +44,6 @@ public final class ProcessTerminal implements Terminal {
         } catch (IOException e) {
             // The parent is outside the container or hidden, and a question must never stop a program.
             return false;
-        }
-    }
-
-    @Override
-    public void keepOutputPrivate() {
-        File output = new File("/dev/stdout");
-        if (output.isFile() && output.length() == 0) {
-            boolean _ = output.setReadable(false, false) && output.setReadable(true, true);
         }
     }
 

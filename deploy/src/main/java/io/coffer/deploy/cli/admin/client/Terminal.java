@@ -23,9 +23,6 @@ public interface Terminal {
         return isPresent();
     }
 
-    /** Called before a secret is printed. If the output goes into a new file, only its owner may read that afterwards. */
-    default void keepOutputPrivate() {}
-
     /** Returns the typed line, which is empty at the end of the input. */
     String ask(String prompt);
 }

@@ -38,7 +38,6 @@ public final class TokenCommand extends Noun {
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode made = client.post(Map.of("role", role, "ttl", ttl), "tokens");
-            admin.terminal().keepOutputPrivate();
             String line = made.path("joinLine").asString("");
             if (bare) {
                 admin.print(line.isEmpty() ? made.path("token").asString() : line);

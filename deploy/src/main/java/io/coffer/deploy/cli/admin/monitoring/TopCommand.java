@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "top",
         description =
-                "Rank the keys, addresses, buckets and disks of the last minute. At a terminal, it runs until Ctrl-C.")
+                "Rank the keys, addresses, buckets and disks of the last minute. At a terminal, it runs until Ctrl-C. A missing object or bucket is no error.")
 public final class TopCommand extends Noun {
     private static final Duration REFRESH = Duration.ofSeconds(2);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
@@ -74,7 +74,8 @@ public final class TopCommand extends Noun {
     }
 
     private static String table(JsonNode rows, String subject) {
-        rows.forEach(row -> ((ObjectNode) row).set(subject, row.path("name")));
+        String account = subject.equals("address") ? "lastAccount" : "account";
+        rows.forEach(row -> ((ObjectNode) row).set(subject, row.path("name")).set(account, row.path("account")));
         return rows.isEmpty()
                 ? ""
                 : "\n"
@@ -82,7 +83,7 @@ public final class TopCommand extends Noun {
                                 rows,
                                 List.of(
                                         subject,
-                                        "account?",
+                                        account + "?",
                                         "requests",
                                         "bytes",
                                         "errors",

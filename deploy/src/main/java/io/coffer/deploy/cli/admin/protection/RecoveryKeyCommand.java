@@ -41,7 +41,6 @@ public final class RecoveryKeyCommand extends Noun {
     int create(@Option(names = "--bare", description = "Print only the key.") boolean bare) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode created = client.post(Map.of(), "recovery-key");
-            admin.terminal().keepOutputPrivate();
             if (bare) {
                 admin.print(created.path("key").asString());
                 if (created.path("replacement").asBoolean()) {

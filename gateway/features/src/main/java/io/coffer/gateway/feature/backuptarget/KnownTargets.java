@@ -19,6 +19,7 @@ import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.ClientSpace;
 import io.coffer.gateway.feature.health.fitness.TargetSurvey;
 import io.coffer.gateway.feature.quota.Quotas;
 import io.coffer.gateway.store.backup.KnownTarget;
@@ -42,6 +43,7 @@ public record KnownTargets(
         MetadataService metadata,
         BucketService buckets,
         Protections protections,
+        ClientSpace spaces,
         InstantSource clock,
         TargetSurvey survey,
         Quotas quotas,
@@ -142,7 +144,7 @@ public record KnownTargets(
         if (!quotas.limits(holder).isUnlimited()) {
             return;
         }
-        UsableSpace space = UsableSpace.forClients(protections.currentMap(), protections.nameOf(bucket));
+        UsableSpace space = spaces.of(protections.currentMap(), protections.nameOf(bucket));
         long free = metadata.allowances().uses(bucket).stream()
                 .mapToLong(use -> use.left().bytes())
                 .reduce(space.total() == 0 ? BLIND_QUOTA : space.free(), Math::min);

@@ -2,7 +2,6 @@ package io.coffer.gateway.feature.durability;
 
 import static io.coffer.common.text.Plural.count;
 
-import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomains;
@@ -73,7 +72,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                         domains.within(large.filter()).serving().stream()
                                 .mapToLong(Disk::totalBytes)
                                 .sum(),
-                        space(domains, large, reports),
+                        UsableSpace.forClients(domains, large, reports),
                         layout.metadataMembers(),
                         losses,
                         SiteLoss.of(layout, policy),
@@ -84,14 +83,6 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                                         SmallClassNotes.of(layout, reports, policy).stream(),
                                         notes(layout, policy, losses).stream())
                                 .toList())));
-    }
-
-    /** The disks' own reports tell their data from their other files, so an empty cluster has as much capacity as room. */
-    private static UsableSpace space(FailureDomains domains, VolumeKind large, MemberSizes reports) {
-        return UsableSpace.forClients(
-                domains,
-                large,
-                disk -> reports.status(disk.id()).map(DiskStatus::liveBytes).orElseGet(() -> UsableSpace.dataOn(disk)));
     }
 
     static String rule(FailureDomains domains, VolumeKind kind) {

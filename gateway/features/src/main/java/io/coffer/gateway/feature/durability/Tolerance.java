@@ -133,13 +133,6 @@ public record Tolerance(
     /** A moving member needs both of its disks, so it counts in the domains of both. */
     private static Quorum ofVolume(ClusterMap map, Volume volume, Function<DiskId, Integer> domain, int damaged) {
         ProtectionScheme scheme = volume.scheme();
-        if (!scheme.isWriteQuorum(RepairStatus.readableSlots(map, volume))
-                && RepairStatus.hasLostNothing(map, volume)) {
-            // Each extent is on a write quorum of the members, but nobody knows on which.
-            return Quorum.of(
-                    volume.members().stream().map(Member::disk).map(domain).toList(),
-                    scheme.width() - scheme.writeQuorum() + scheme.readQuorum() + damaged);
-        }
         List<Quorum.Part> parts = new ArrayList<>();
         for (List<Integer> slots : Quorum.slots(volume)) {
             List<Member> readable = slots.stream()

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskClass;
+import io.coffer.common.placement.MemberSizes;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.history.MetricHistory;
 import io.coffer.gateway.store.placement.Overflow;
@@ -65,16 +66,16 @@ public record ClassUse(DiskClass diskClass, List<ProtectionPolicy> policies, Cap
                     .toList();
             List<Disk> own =
                     disks.stream().filter(disk -> disk.diskClass().equals(one)).toList();
-            long usable = users.isEmpty() ? 0 : usableBytes(map, users.getFirst(), one);
+            long usable = users.isEmpty() ? 0 : usableBytes(map, users.getFirst(), one, new MemberSizes(reports));
             all.add(new ClassUse(
                     one, users, Capacity.of(own, reports, usable, 0, history.growthPerDay(one), nowMillis)));
         }
         return List.copyOf(all);
     }
 
-    private static long usableBytes(ClusterMap map, ProtectionPolicy policy, DiskClass diskClass) {
+    private static long usableBytes(ClusterMap map, ProtectionPolicy policy, DiskClass diskClass, MemberSizes reports) {
         return policy.largeClass().equals(diskClass)
-                ? UsableSpace.forClients(map, policy.name()).free()
+                ? UsableSpace.forClients(map, policy.name(), reports).free()
                 : Overflow.room(new FailureDomains(map), policy).free();
     }
 

@@ -28,6 +28,7 @@ import io.coffer.common.metadata.usage.UsageQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.renewal.Renewal;
 import io.coffer.common.repair.StandInBacklog;
 import io.coffer.gateway.access.safeguard.Safeguards;
@@ -287,7 +288,7 @@ public final class ClusterHealth implements Measured {
                         policies.isEmpty()
                                 ? 0
                                 : UsableSpace.forClients(
-                                                map, policies.getFirst().name())
+                                                map, policies.getFirst().name(), new MemberSizes(dataservers.disks()))
                                         .free(),
                         keptBytes(),
                         parts.history().growthPerDay(),

@@ -99,7 +99,7 @@ final class ProtectionPlanTest {
         ProtectionPlan.Outlook outlook = outlook(policy);
         assertThat(outlook.diskBytes()).isEqualTo(6 * TIB);
         assertThat(outlook.space().total()).isCloseTo(withoutMargin(2 * TIB), within(64L));
-        assertThat(UsableSpace.forClients(map().withPolicies(List.of(policy)), "home"))
+        assertThat(UsableSpace.forClients(map().withPolicies(List.of(policy)), "home", MemberSizes.UNKNOWN))
                 .isEqualTo(outlook.space());
         assertThat(outlook.losses().getLast().reads()).as("sites").isZero();
         assertThat(outlook("replica-3").losses().getLast().reads()).isOne();

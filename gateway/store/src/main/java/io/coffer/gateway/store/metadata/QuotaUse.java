@@ -20,9 +20,13 @@ public record QuotaUse(Quota quota, Quantity used, long buckets, boolean isRefus
 
     private static final int PERCENT = 100;
 
-    /** The same use after a write with this growth was refused. */
+    /** The same use after a write with this growth was refused. A write that exceeds the whole quota does not show that it is full. */
     public QuotaUse afterRefusalOf(Quantity growth) {
-        return new QuotaUse(quota, used, buckets, !left().covers(growth));
+        return new QuotaUse(
+                quota,
+                used,
+                buckets,
+                !left().covers(growth) && quota.limits().inForce().covers(growth));
     }
 
     /** The limits minus the use, which may be negative. */

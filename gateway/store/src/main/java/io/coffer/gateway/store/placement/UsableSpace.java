@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.placement;
 
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomain;
@@ -10,6 +11,7 @@ import io.coffer.common.cluster.SiteOutage;
 import io.coffer.common.cluster.SiteTerm;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.placement.MemberSizes;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -53,18 +55,23 @@ public record UsableSpace(long total, long free) {
      * The space that all reports show: the bytes that clients can write while the largest host can still be rebuilt on the others. If these have no place
      * for its members, or less than half of the space, the room is kept for the largest drive instead, on the same terms. Writes continue beyond it.
      */
-    public static UsableSpace forClients(ClusterMap map, String policy) {
-        return ofPolicy(map, policy, (domains, part) -> withRoomToRebuild(domains, part, UsableSpace::dataOn));
+    public static UsableSpace forClients(ClusterMap map, String policy, MemberSizes reports) {
+        return ofPolicy(
+                map, policy, (domains, part) -> withRoomToRebuild(domains, part, disk -> dataOn(disk, reports)));
     }
 
-    /** @param data the bytes of chunks on a disk, which change only the total */
-    public static UsableSpace forClients(FailureDomains domains, VolumeKind kind, ToLongFunction<Disk> data) {
-        return ofKind(domains, kind, (all, part) -> withRoomToRebuild(all, part, data));
+    public static UsableSpace forClients(FailureDomains domains, VolumeKind kind, MemberSizes reports) {
+        return ofKind(domains, kind, (all, part) -> withRoomToRebuild(all, part, disk -> dataOn(disk, reports)));
     }
 
-    /** Estimates the bytes of chunks on a disk. Its used space includes its reserve, which is about as large as the margin of a nearly full disk. */
-    public static long dataOn(Disk disk) {
-        return Math.max(0, disk.totalBytes() - disk.freeBytes() - disk.nearlyFullBytes());
+    /**
+     * The bytes of chunks on a disk. Only its own report tells them from other files. Otherwise all its used space counts, except for its reserve,
+     * which is about as large as the margin of a nearly full disk.
+     */
+    private static long dataOn(Disk disk, MemberSizes reports) {
+        return reports.status(disk.id())
+                .map(DiskStatus::liveBytes)
+                .orElseGet(() -> Math.max(0, disk.totalBytes() - disk.freeBytes() - disk.nearlyFullBytes()));
     }
 
     private static UsableSpace ofPolicy(ClusterMap map, String policy, OfPart ofPart) {
@@ -124,7 +131,7 @@ public record UsableSpace(long total, long free) {
         }
         double objectsPerByte =
                 (double) kind.scheme().readQuorum() / kind.scheme().width();
-        long free = left.free - (long) (objectsPerByte * sum(lost, UsableSpace::dataOn));
+        long free = left.free - (long) (objectsPerByte * sum(lost, data));
         long stored = (long) (objectsPerByte * sum(all, data));
         return new UsableSpace(Math.clamp(free + stored, 1, left.total), Math.max(0, free));
     }

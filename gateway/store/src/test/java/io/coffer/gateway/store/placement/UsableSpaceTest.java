@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.placement.MemberSizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -38,14 +39,19 @@ class UsableSpaceTest {
 
     @Test
     void clientsGetTheSpaceThatLeavesRoomToRebuildAHostOrElseADisk() {
-        assertThat(UsableSpace.forClients(cluster(4, 2, 980), "ec-4+2")).isEqualTo(new UsableSpace(4 * 960, 4 * 960));
-        assertThat(UsableSpace.forClients(cluster(4, 2, 680), "ec-4+2"))
+        assertThat(UsableSpace.forClients(cluster(4, 2, 980), "ec-4+2", MemberSizes.UNKNOWN))
+                .isEqualTo(new UsableSpace(4 * 960, 4 * 960));
+        assertThat(UsableSpace.forClients(cluster(4, 2, 680), "ec-4+2", MemberSizes.UNKNOWN))
                 .isEqualTo(new UsableSpace(4 * 960, 4 * 960 - 1600));
-        assertThat(UsableSpace.forClients(cluster(4, 2, 200), "ec-4+2").free()).isZero();
-        assertThat(UsableSpace.forClients(cluster(3, 2, 980), "replica-3").free())
+        assertThat(UsableSpace.forClients(cluster(4, 2, 200), "ec-4+2", MemberSizes.UNKNOWN)
+                        .free())
+                .isZero();
+        assertThat(UsableSpace.forClients(cluster(3, 2, 980), "replica-3", MemberSizes.UNKNOWN)
+                        .free())
                 .as("one disk of a host")
                 .isEqualTo(960);
-        assertThat(UsableSpace.forClients(cluster(3, 1, 980), "replica-3").free())
+        assertThat(UsableSpace.forClients(cluster(3, 1, 980), "replica-3", MemberSizes.UNKNOWN)
+                        .free())
                 .as("nothing can be rebuilt")
                 .isEqualTo(960);
     }
@@ -57,7 +63,8 @@ class UsableSpaceTest {
                 disk(2, Disk.State.HEALTHY, 1000, 980),
                 disk(3, Disk.State.HEALTHY, 50, 49));
         ClusterMap map = ClusterMap.of(1, List.of(new Node(NODE, "site/rack/node", "")), disks, List.of());
-        assertThat(UsableSpace.forClients(map, "replica-2").free()).isEqualTo(984);
+        assertThat(UsableSpace.forClients(map, "replica-2", MemberSizes.UNKNOWN).free())
+                .isEqualTo(984);
     }
 
     @Test

@@ -105,10 +105,7 @@ final class InspectionOperations {
                 ? ""
                 : reach.tenant(request, request.caller().account().tenant()).name();
         LoadRow.Order order = request.choice("sort", LoadRow.Order.class).orElse(LoadRow.Order.REQUESTS);
-        int limit = request.parameter("limit").isEmpty() ? Load.MAX_ROWS : request.limit();
-        if (limit > Load.MAX_ROWS) {
-            throw AdminException.invalid("'limit' must be a number from 1 to " + Load.MAX_ROWS);
-        }
+        int limit = request.limit(Load.MAX_ROWS);
         return load.top(tenant, order, limit);
     }
 

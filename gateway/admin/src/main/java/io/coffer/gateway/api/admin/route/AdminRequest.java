@@ -330,19 +330,23 @@ public final class AdminRequest {
     }
 
     public int limit() throws AdminException {
+        return limit(MAX_LIMIT);
+    }
+
+    public int limit(int most) throws AdminException {
         String text = parameter("limit");
         if (text.isEmpty()) {
-            return MAX_LIMIT;
+            return most;
         }
         try {
             int limit = Integer.parseInt(text);
-            if (limit >= 1 && limit <= MAX_LIMIT) {
+            if (limit >= 1 && limit <= most) {
                 return limit;
             }
         } catch (NumberFormatException e) {
             // Said below.
         }
-        throw AdminException.invalid("'limit' must be 1 to " + MAX_LIMIT);
+        throw AdminException.invalid("'limit' must be 1 to " + most);
     }
 
     /** Adds a value to the audit event, such as the id of what was made. It must be no secret. */

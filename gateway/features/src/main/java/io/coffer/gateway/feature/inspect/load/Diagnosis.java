@@ -47,6 +47,9 @@ record Diagnosis(
     /** Saturated processors starve Coffer if it gets less than this share of them. */
     private static final double STARVED = 0.25;
 
+    /** Requests that wait for their client for this share of their time would be slow with idle processors too. */
+    private static final double ONLY_CLIENT = 0.9;
+
     /** From either figure in a minute on, a gateway has enough load to be slow without a fault. */
     private static final long BUSY_BYTES = 60 * 20_000_000L;
 
@@ -56,6 +59,9 @@ record Diagnosis(
         Phase main = mainPhase();
         if (main == Phase.LIMIT) {
             return Bottleneck.of(Kind.LIMIT, limited);
+        }
+        if (shareOf(Phase.CLIENT) > ONLY_CLIENT && !isBusy()) {
+            return Bottleneck.of(Kind.CLIENT, client);
         }
         if (isStarved(self)) {
             return Bottleneck.of(Kind.PROCESSORS, hostOf(self));
@@ -76,9 +82,17 @@ record Diagnosis(
                 .getKey();
     }
 
+    private double shareOf(Phase phase) {
+        return (double) minute.slowNanos().getOrDefault(phase, 0L) / waitedNanos();
+    }
+
+    private long waitedNanos() {
+        return minute.allSlowNanos() - minute.slowNanos().getOrDefault(Phase.ADMISSION, 0L);
+    }
+
     /** The disk that stands out most, if its node's calls explain a good part of the waiting. */
     private Optional<Disk> slowestDisk() {
-        double waitedMillis = (minute.allSlowNanos() - minute.slowNanos().getOrDefault(Phase.ADMISSION, 0L)) / 1e6;
+        double waitedMillis = waitedNanos() / 1e6;
         return measured()
                 .max(Comparator.comparingDouble(this::meanMillis))
                 .filter(disk -> meanMillis(disk) > OUTLIER_FACTOR * medianOfPeers(disk, this::meanMillis))

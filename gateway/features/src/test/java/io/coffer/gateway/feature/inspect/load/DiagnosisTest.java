@@ -130,6 +130,12 @@ final class DiagnosisTest {
     }
 
     @Test
+    void aSlowClientIsNamedOnABusyMachineToo() {
+        use(1, 1, 0.02);
+        assertThat(causeOfWaitsFor(Phase.CLIENT)).isEqualTo(Bottleneck.of(Kind.CLIENT, "192.0.2.7"));
+    }
+
+    @Test
     void processesThatShareAMachineDoNotStarveOneAnother() {
         for (int host = 1; host <= HOSTS; host++) {
             processors.put(node(host), new ProcessorUse("one machine", "process " + host, 1, 0.2));
