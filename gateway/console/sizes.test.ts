@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { parseSize } from "./src/limits/amounts.ts";
+import { parseSize } from "./src/language/amounts.ts";
 
 const examples = readFileSync(new URL("../../common/src/test/resources/sizes.txt", import.meta.url), "utf8");
 

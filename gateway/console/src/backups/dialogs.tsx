@@ -1,6 +1,7 @@
-import { Checkbox, NumberInput, SimpleGrid, Text, TextInput } from "@mantine/core";
+import { Checkbox, SimpleGrid, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
+import { CountInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
@@ -42,7 +43,7 @@ export function BackUp({ initial, onClose }: Props) {
 export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?: Schema["ListedSchedule"] }) {
   const [target, setTarget] = useState({ ...NO_TARGET, ...initial });
   const form = useForm({ every: schedule?.every ?? "1h", last: schedule?.last ?? 24, days: schedule?.days ?? 30 });
-  const [every, last, days] = [form.values.every, Number(form.values.last), Number(form.values.days)];
+  const { every, last, days } = form.values;
   // A schedule that cannot work fails here, and leaves the former one as it is.
   const save = async () => {
     const body = { ...orderOf(target), every, last, days };
@@ -50,7 +51,6 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
     await admin.PUT("/v1/backup/schedule", { body });
     showDone(t.scheduled);
   };
-  const whole = { allowDecimal: false, allowNegative: false, hideControls: true };
   return (
     <FormDialog
       title={t.scheduleBackups}
@@ -70,8 +70,18 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
       <TargetFields value={target} onChange={setTarget} />
       <SimpleGrid cols={{ base: 1, xs: 3 }}>
         <TextInput label={t.interval} description={t.intervalHint} required {...form.text("every")} />
-        <NumberInput label={t.keepLast} description={t.keepLastHint} {...whole} {...form.value("last")} />
-        <NumberInput label={t.keepDays} description={t.keepDaysHint} {...whole} {...form.value("days")} />
+        <CountInput
+          label={t.keepLast}
+          description={t.keepLastHint}
+          value={last}
+          onChange={(last = 0) => form.set({ last })}
+        />
+        <CountInput
+          label={t.keepDays}
+          description={t.keepDaysHint}
+          value={days}
+          onChange={(days = 0) => form.set({ days })}
+        />
       </SimpleGrid>
       <Text size="sm" c="dimmed">
         {t.scheduleHint}

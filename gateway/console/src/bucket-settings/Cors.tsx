@@ -1,6 +1,7 @@
 import { Checkbox, Group, TagsInput } from "@mantine/core";
+import { CountInput } from "../ui/amountInputs";
 import type { Fields } from "./EditDialog";
-import { Lines, NumberField, RuleList, unlessEmpty } from "./fields";
+import { Lines, RuleList, unlessEmpty } from "./fields";
 import { SettingCard } from "./SettingCard";
 import { inS3 } from "./stores";
 import { t } from "./texts";
@@ -75,7 +76,7 @@ function RuleForm({ value: rule, onChange }: Fields<Rule>) {
       </Checkbox.Group>
       {list("AllowedHeaders", t.allowedHeaders, "*")}
       {list("ExposeHeaders", t.exposedHeaders, "ETag")}
-      <NumberField
+      <CountInput
         label={t.maxAge}
         value={rule.MaxAgeSeconds}
         onChange={(MaxAgeSeconds) => onChange({ ...rule, MaxAgeSeconds })}

@@ -1,8 +1,18 @@
 import { Divider, SimpleGrid, Text, TextInput } from "@mantine/core";
+import { CountInput, SizeInput } from "../ui/amountInputs";
 import { common } from "../ui/texts";
 import type { Fields } from "./EditDialog";
-import { FlagField, Lines, NumberField, RuleList, SelectField, TextField, unlessEmpty, Warning } from "./fields";
-import { type Expiration, freshRule, type Rule, type Scope, scopeOf, summary, withScope } from "./lifecycleRules";
+import { FlagField, Lines, RuleList, SelectField, TextField, unlessEmpty, Warning } from "./fields";
+import {
+  deletes,
+  type Expiration,
+  freshRule,
+  type Rule,
+  type Scope,
+  scopeOf,
+  summary,
+  withScope,
+} from "./lifecycleRules";
 import { SettingCard } from "./SettingCard";
 import { inS3 } from "./stores";
 import { TagFields } from "./Tags";
@@ -50,9 +60,7 @@ function Form({ value, onChange }: Fields<Configuration>) {
         summary={summary}
         form={(fields) => <RuleForm {...fields} />}
       />
-      {rules.some(({ Status, Expiration }) => Status === "Enabled" && (Expiration?.Days || Expiration?.Date)) && (
-        <Warning>{t.lifecycleWarning}</Warning>
-      )}
+      {rules.some(deletes) && <Warning>{t.lifecycleWarning}</Warning>}
       {rules.some(({ Expiration }) => Expiration?.ExpiredObjectAllVersions) && <Text c="dimmed">{t.minioElement}</Text>}
     </>
   );
@@ -85,12 +93,12 @@ function RuleForm({ value: rule, onChange }: Fields<Rule>) {
       {rule.Filter && (
         <>
           <SimpleGrid cols={2}>
-            <NumberField
+            <SizeInput
               label={t.largerThan}
               value={scope.ObjectSizeGreaterThan}
               onChange={(size) => narrow({ ObjectSizeGreaterThan: size })}
             />
-            <NumberField
+            <SizeInput
               label={t.smallerThan}
               value={scope.ObjectSizeLessThan}
               onChange={(size) => narrow({ ObjectSizeLessThan: size })}
@@ -102,20 +110,20 @@ function RuleForm({ value: rule, onChange }: Fields<Rule>) {
       <Divider />
       <ExpirationFields value={rule.Expiration} onChange={(Expiration) => set({ Expiration })} />
       <SimpleGrid cols={2} style={{ alignItems: "end" }}>
-        <NumberField
+        <CountInput
           label={t.noncurrentDays}
           value={noncurrent?.NoncurrentDays}
           onChange={(days) => setNoncurrent({ NoncurrentDays: days })}
         />
         {rule.Filter && (
-          <NumberField
+          <CountInput
             label={t.newerVersions}
             value={noncurrent?.NewerNoncurrentVersions}
             onChange={(kept) => setNoncurrent({ NewerNoncurrentVersions: kept })}
           />
         )}
       </SimpleGrid>
-      <NumberField
+      <CountInput
         label={t.abortDays}
         value={rule.AbortIncompleteMultipartUpload?.DaysAfterInitiation}
         onChange={(days) => set({ AbortIncompleteMultipartUpload: unlessEmpty({ DaysAfterInitiation: days }) })}
@@ -155,7 +163,7 @@ function ExpirationFields({ value, onChange }: Fields<Expiration | undefined>) {
           onChange={(chosen) => onChange(EXPIRATIONS[chosen])}
         />
         {kind === "days" && (
-          <NumberField
+          <CountInput
             label={t.unitDays}
             required
             value={value?.Days || undefined}

@@ -1,7 +1,8 @@
 import { SimpleGrid, Text } from "@mantine/core";
 import { useState } from "react";
+import { CountInput } from "../ui/amountInputs";
 import type { Fields } from "./EditDialog";
-import { ChoiceField, FlagField, NumberField, SelectField, Warning } from "./fields";
+import { ChoiceField, FlagField, SelectField, Warning } from "./fields";
 import { SettingCard, useStored, useSwitchedOff } from "./SettingCard";
 import { inS3 } from "./stores";
 import { t } from "./texts";
@@ -61,7 +62,7 @@ function PeriodFields({ label, optional, value, onChange }: Fields<Period> & { l
   };
   return (
     <SimpleGrid cols={2}>
-      <NumberField
+      <CountInput
         label={label}
         required={!optional}
         value={length || undefined}

@@ -1,6 +1,7 @@
 import { Group } from "@mantine/core";
+import { CountInput } from "../ui/amountInputs";
 import type { Fields } from "./EditDialog";
-import { AddButton, NumberField, RemoveButton, TextField } from "./fields";
+import { AddButton, RemoveButton, TextField } from "./fields";
 import type { Transition } from "./lifecycleRules";
 import { t } from "./texts";
 
@@ -19,7 +20,7 @@ export function TransitionFields({
         return (
           <Group key={index} align="end" wrap="nowrap">
             {!transition.Date && (
-              <NumberField
+              <CountInput
                 label={current ? t.moveDays : t.moveNoncurrentDays}
                 value={transition[days]}
                 onChange={(count) => set({ [days]: count })}

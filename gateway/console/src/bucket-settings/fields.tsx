@@ -5,7 +5,6 @@ import {
   Checkbox,
   Group,
   NativeSelect,
-  NumberInput,
   Paper,
   Radio,
   Stack,
@@ -14,7 +13,7 @@ import {
   UnstyledButton,
 } from "@mantine/core";
 import { ChevronDown, ChevronRight, Plus, Trash2, TriangleAlert } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { type MouseEvent, type MouseEventHandler, type ReactNode, useState } from "react";
 import { common } from "../ui/texts";
 import type { Fields } from "./EditDialog";
 import { t } from "./texts";
@@ -30,19 +29,6 @@ interface Labelled {
 /** An empty field omits its member from the document. */
 export function TextField({ value, onChange, ...rest }: Labelled & Fields<string | undefined>) {
   return <TextInput {...rest} value={value ?? ""} onChange={(event) => onChange(event.target.value || undefined)} />;
-}
-
-export function NumberField({ value, onChange, ...rest }: Labelled & Fields<number | undefined>) {
-  return (
-    <NumberInput
-      {...rest}
-      hideControls
-      allowDecimal={false}
-      allowNegative={false}
-      value={value ?? ""}
-      onChange={(typed) => onChange(typed === "" ? undefined : Number(typed))}
-    />
-  );
 }
 
 export function FlagField({
@@ -86,7 +72,11 @@ export function Warning({ children }: { children: ReactNode }) {
   );
 }
 
-export function AddButton(props: { onClick: () => void; disabled?: boolean; children: string }) {
+export function AddButton(props: {
+  onClick: MouseEventHandler<HTMLButtonElement>;
+  disabled?: boolean;
+  children: string;
+}) {
   return <Button variant="default" size="xs" leftSection={<Plus />} w="fit-content" {...props} />;
 }
 
@@ -113,6 +103,13 @@ export function RuleList<T>({ value: rules, onChange, fresh, summary, form }: Ru
     onChange(rules.toSpliced(index, 1));
     setOpened(-1);
   };
+  // Closing a rule would drop a text that its field has refused.
+  const ifReadable = (change: () => void) => (event: MouseEvent<HTMLButtonElement>) => {
+    const inputs = [...(event.currentTarget.form?.querySelectorAll("input") ?? [])];
+    const refused = inputs.find((input) => input.validity.customError);
+    if (refused) refused.reportValidity();
+    else change();
+  };
   const add = (rule: T) => {
     onChange([...rules, rule]);
     setOpened(rules.length);
@@ -127,7 +124,7 @@ export function RuleList<T>({ value: rules, onChange, fresh, summary, form }: Ru
                 flex={1}
                 className="with-icon"
                 aria-expanded={position === opened}
-                onClick={() => setOpened(position === opened ? -1 : position)}
+                onClick={ifReadable(() => setOpened(position === opened ? -1 : position))}
               >
                 {position === opened ? <ChevronDown /> : <ChevronRight />}
                 {summary(rule)}
@@ -144,7 +141,7 @@ export function RuleList<T>({ value: rules, onChange, fresh, summary, form }: Ru
           )}
         </Paper>
       ))}
-      {fresh && <AddButton onClick={() => add(fresh())}>{t.addRule}</AddButton>}
+      {fresh && <AddButton onClick={ifReadable(() => add(fresh()))}>{t.addRule}</AddButton>}
     </>
   );
 }

@@ -58,6 +58,10 @@ export function freshRule(others: Rule[]): Rule {
   return { ID: `rule-${number}`, Status: "Enabled", ...scope };
 }
 
+export function deletes({ Status, Expiration, NoncurrentVersionExpiration }: Rule): boolean {
+  return Status === "Enabled" && Boolean(Expiration?.Days || Expiration?.Date || NoncurrentVersionExpiration);
+}
+
 export function summary(rule: Rule): string {
   const { Prefix, Tags = [], ObjectSizeGreaterThan: above, ObjectSizeLessThan: below } = scopeOf(rule);
   const { Days, Date: day, ExpiredObjectDeleteMarker, ExpiredObjectAllVersions } = rule.Expiration ?? {};

@@ -101,6 +101,7 @@ function Remove({ bucket, one, onClose }: { bucket: string; one?: Upload; onClos
       title={t.unfinished}
       submit={common.remove}
       destructive
+      stoppable
       onSubmit={remove}
       onClose={() => {
         stop.abort();

@@ -1,10 +1,10 @@
 import { admin, answer, type Schema } from "../api/admin";
+import { exactSize, parseCount, parsePercent, parseSize } from "../language/amounts";
 import { bytes, count } from "../language/format";
 import { bytesColumn } from "../ui/columns";
 import type { Column } from "../ui/DataTable";
 import { Fill, NEARLY_FULL } from "../ui/Fill";
 import { State } from "../ui/values";
-import { exactSize, parseCount, parsePercent, parseSize } from "./amounts";
 import { type Family, QUOTA_ROUTES } from "./family";
 import { t } from "./texts";
 

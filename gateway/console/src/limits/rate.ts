@@ -1,6 +1,6 @@
 import { admin, answer } from "../api/admin";
+import { exactSize, parseBandwidth, parseRequestRate } from "../language/amounts";
 import { bytes, count } from "../language/format";
-import { exactSize, parseBandwidth, parseRequestRate } from "./amounts";
 import { type Family, RATE_ROUTES } from "./family";
 import { t } from "./texts";
 

@@ -83,6 +83,7 @@ export const revokeSessions = (holder: Entity<"user" | "role">): Change => ({
 export const join = (account: string, group: string, user: string): Change => ({
   command: shell("coffer admin group add", group, user, "--account", account),
   run: () => admin.PUT(`${ROUTES.group}/members/{user}`, { params: { path: { account, group, user } } }),
+  revert: () => leave(account, group, user).run(),
 });
 
 export const leave = (account: string, group: string, user: string): Change => ({
@@ -103,6 +104,7 @@ export const updatePolicy = (policy: Entity<"policy">, document: string): Change
 export const attach = (holder: Holder, policy: string): Change => ({
   command: policyCommand(holder, "attach", policy),
   run: () => admin.PUT(`${ROUTES[holder.kind]}/policies/{policy}`, about(holder, policy)),
+  revert: () => detach(holder, policy).run(),
 });
 
 export const detach = (holder: Holder, policy: string): Change => ({

@@ -5,6 +5,8 @@ import { act } from "../ui/notices";
 export interface Change {
   command: string;
   run: () => Promise<unknown>;
+  /** Takes the change back, if a form has made it and no longer shows it. */
+  revert?: () => Promise<unknown>;
 }
 
 /** The properties with which a `FormDialog` makes one change. */
@@ -15,16 +17,22 @@ export const apply = (change: Change, done: string, undo?: Change) => act(change
 
 /**
  * The properties with which a `FormDialog` makes several changes in order. After a failure, it continues with the change
- * that failed. `isDone` tells which fields can no longer be edited.
+ * that failed, and takes back those that were removed from the form meanwhile. `isDone` tells which fields can no longer be edited.
  */
 export function useChanges(wanted: (Change | false | "")[]) {
-  const [done, setDone] = useState<string[]>([]);
+  const [done, setDone] = useState<Change[]>([]);
   const changes = wanted.filter((change) => !!change);
-  const isDone = (change: Change) => done.includes(change.command);
+  const isDone = (change: Change) => done.some(({ command }) => command === change.command);
   const onSubmit = async () => {
+    for (const unwanted of done.filter(
+      (made) => made.revert && !changes.some(({ command }) => command === made.command),
+    )) {
+      await unwanted.revert?.();
+      setDone((earlier) => earlier.filter((made) => made !== unwanted));
+    }
     for (const change of changes.filter((each) => !isDone(each))) {
       await change.run();
-      setDone((earlier) => [...earlier, change.command]);
+      setDone((earlier) => [...earlier, change]);
     }
   };
   return { form: { command: changes.map((change) => change.command), onSubmit }, isDone };

@@ -2,8 +2,8 @@ import { Checkbox, Menu, PasswordInput, SimpleGrid, Text, Textarea, TextInput } 
 import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
+import { exactSize, parseBandwidth } from "../language/amounts";
 import { bytes } from "../language/format";
-import { exactSize, parseBandwidth } from "../limits/amounts";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { numberColumn, textColumn } from "../ui/columns";

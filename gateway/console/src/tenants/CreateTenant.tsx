@@ -1,7 +1,7 @@
 import { Checkbox, Divider, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { admin } from "../api/admin";
-import { exactSize, parseSize } from "../limits/amounts";
+import { exactSize, parseSize } from "../language/amounts";
 import { t as limits } from "../limits/texts";
 import { createAccount } from "../people/accounts/changes";
 import { tenantPage } from "../people/entity";

@@ -1,6 +1,6 @@
 import { Button, Group, Modal, Stack, TextInput } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { AsCommand } from "./Command";
 import { Failure } from "./Failure";
 import { common } from "./texts";
@@ -52,6 +52,8 @@ export interface FormProps extends DialogProps {
   destructive?: boolean;
   /** A name that must be typed first, for changes that cannot be undone. */
   confirmWith?: string;
+  /** Whether `onClose` stops a running change. Otherwise the dialog stays open until the outcome is known. */
+  stoppable?: boolean;
 }
 
 /** In a long form, the failure would otherwise appear out of sight. */
@@ -62,14 +64,22 @@ export function FormDialog(props: FormProps) {
   const { submit, onSubmit, onClose, onDone = onClose, command, disabled, destructive, confirmWith, children } = props;
   const [typed, setTyped] = useState("");
   const change = useMutation({ mutationFn: onSubmit, onSuccess: () => onDone() });
+  // Unlike the state of the change, this is set before a second click can arrive.
+  const sending = useRef(false);
+  const send = () => {
+    if (sending.current) return;
+    sending.current = true;
+    change.mutate(undefined, { onSettled: () => (sending.current = false) });
+  };
+  const held = change.isPending && !props.stoppable;
   const unconfirmed = confirmWith !== undefined && typed !== confirmWith;
   return (
-    <Dialog title={props.title} size={props.size} onClose={onClose}>
+    <Dialog title={props.title} size={props.size} onClose={held ? () => {} : onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
           event.stopPropagation();
-          change.mutate();
+          send();
         }}
       >
         <Stack className="wraps">
@@ -89,7 +99,7 @@ export function FormDialog(props: FormProps) {
           )}
           <AsCommand command={command} />
           <Group justify="flex-end" gap="xs" className="dialog-buttons">
-            <Button variant="default" onClick={onClose}>
+            <Button variant="default" disabled={held} onClick={onClose}>
               {common.cancel}
             </Button>
             <Button

@@ -57,12 +57,12 @@ export const de: typeof en = {
   lifecycle: "Lebenszyklus",
   lifecycleText: "Löscht alte Dateien, Versionen und unvollendete Uploads automatisch.",
   lifecycleWarning:
-    "Regeln gelten auch für vorhandene Objekte und können sie gleich nach dem Speichern löschen. Ohne Versionierung oder Wiederherstellungsfenster ist das endgültig.",
+    "Regeln gelten auch für vorhandene Objekte und können sie gleich nach dem Speichern löschen. Ohne Wiederherstellungsfenster ist das für alte Versionen und für Objekte ohne Versionierung endgültig.",
   minioElement:
     "ExpiredObjectAllVersions ist eine Erweiterung von MinIO, die der Befehl aws ablehnt. Dieses Formular und mc können sie setzen.",
   allObjects: "Alle Objekte",
-  largerThan: "Größer als (Bytes)",
-  smallerThan: "Kleiner als (Bytes)",
+  largerThan: "Größer als",
+  smallerThan: "Kleiner als",
   requireTag: "Tag voraussetzen",
   expiration: "Aktuelle Versionen löschen",
   never: "Nie",

@@ -54,12 +54,12 @@ export const en = {
   lifecycle: "Lifecycle",
   lifecycleText: "Deletes old files, versions and unfinished uploads.",
   lifecycleWarning:
-    "Rules also apply to existing objects, and can delete them as soon as you save. Without versioning or a recovery window, that is permanent.",
+    "Rules also apply to existing objects, and can delete them as soon as you save. Without a recovery window, that is permanent for old versions, and for objects without versioning.",
   minioElement:
     "ExpiredObjectAllVersions is a MinIO extension, which the aws command refuses. This form and mc can set it.",
   allObjects: "All objects",
-  largerThan: "Larger than (bytes)",
-  smallerThan: "Smaller than (bytes)",
+  largerThan: "Larger than",
+  smallerThan: "Smaller than",
   requireTag: "Require a tag",
   expiration: "Delete current versions",
   never: "Never",

@@ -54,12 +54,12 @@ export const ko: typeof en = {
   lifecycle: "수명 주기",
   lifecycleText: "오래된 파일과 버전, 미완료 업로드를 자동으로 삭제합니다.",
   lifecycleWarning:
-    "규칙은 기존 객체에도 적용되어 저장 직후 삭제될 수 있습니다. 버전 관리나 복구 기간을 쓰지 않으면 복구할 수 없습니다.",
+    "규칙은 기존 객체에도 적용되어 저장 직후 삭제될 수 있습니다. 복구 기간을 쓰지 않으면 이전 버전과 버전 관리를 쓰지 않는 객체는 복구할 수 없습니다.",
   minioElement:
     "ExpiredObjectAllVersions는 MinIO의 확장이므로 aws 명령에서는 거부됩니다. 이 양식과 mc에서는 설정할 수 있습니다.",
   allObjects: "모든 객체",
-  largerThan: "최소 크기(바이트 초과)",
-  smallerThan: "최대 크기(바이트 미만)",
+  largerThan: "최소 크기(초과)",
+  smallerThan: "최대 크기(미만)",
   requireTag: "태그 조건 추가",
   expiration: "현재 버전 삭제",
   never: "안 함",

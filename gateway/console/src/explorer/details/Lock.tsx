@@ -1,8 +1,9 @@
-import { Checkbox, NativeSelect, NumberInput, Radio, SimpleGrid, Stack, Switch, TextInput } from "@mantine/core";
+import { Checkbox, NativeSelect, Radio, SimpleGrid, Stack, Switch, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { s3 } from "../../api/s3";
 import { toXml } from "../../api/xml";
 import { exactTime } from "../../language/format";
+import { CountInput } from "../../ui/amountInputs";
 import { shell } from "../../ui/Command";
 import { clockChangeNote } from "../../ui/clockChange";
 import { FormDialog } from "../../ui/Dialog";
@@ -155,14 +156,11 @@ function RetentionDialog(props: { version: Place; before?: Retention; can: PartP
       )}
       {mode !== "NONE" && held && (
         <SimpleGrid cols={2}>
-          <NumberInput
+          <CountInput
             label={t.afterRelease}
             required
-            hideControls
-            allowDecimal={false}
-            allowNegative={false}
-            value={duration.length || ""}
-            onChange={(length) => setDuration({ ...duration, length: Number(length) })}
+            value={duration.length || undefined}
+            onChange={(length = 0) => setDuration({ ...duration, length })}
           />
           <NativeSelect
             label={t.unit}

@@ -50,6 +50,8 @@ export const de: typeof en = {
     `Ein Browser kann den Namen „${name}“ nicht adressieren. Verwenden Sie dafür die Kommandozeile.`,
   requestId: "Anfrage-ID",
   tryAgain: "Erneut versuchen",
+  notWhole: "Geben Sie eine ganze Zahl ein.",
+  notSize: "Geben Sie eine Größe mit Einheit ein, etwa 10 MB.",
   withheld: "Sie dürfen dies nicht sehen.",
   why: "Warum?",
   allowedByPolicies: "Die Richtlinien erlauben diese Anfrage. Eine Einstellung, Sperre oder ACL hat sie abgelehnt.",

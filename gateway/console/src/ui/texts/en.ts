@@ -48,6 +48,8 @@ export const en = {
   notAddressable: (name: string) => `A browser cannot address the name “${name}”. Use the command line for it.`,
   requestId: "Request id",
   tryAgain: "Try again",
+  notWhole: "Enter a whole number.",
+  notSize: "Enter a size with its unit, such as 10 MB.",
   withheld: "You may not see this.",
   why: "Why?",
   allowedByPolicies: "The policies allow this request, so a setting, a lock or an access list refused it.",

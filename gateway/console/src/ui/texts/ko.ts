@@ -49,6 +49,8 @@ export const ko: typeof en = {
   notAddressable: (name) => `브라우저에서는 “${name}” 이름을 지정할 수 없습니다. 명령줄을 사용하세요.`,
   requestId: "요청 ID",
   tryAgain: "다시 시도",
+  notWhole: "정수를 입력하세요.",
+  notSize: "10 MB처럼 단위를 붙여 크기를 입력하세요.",
   withheld: "볼 권한이 없습니다.",
   why: "이유 보기",
   allowedByPolicies: "정책은 이 요청을 허용합니다. 설정, 잠금 또는 ACL이 요청을 거부했습니다.",

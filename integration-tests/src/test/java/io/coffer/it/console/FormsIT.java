@@ -1,0 +1,102 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.store.Store;
+import io.coffer.it.store.StoreExtension;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.services.s3.model.LifecycleRule;
+
+/** The shared parts of the console's forms: they send exactly what they show, and only once. */
+@ExtendWith(StoreExtension.class)
+@Tag(Suite.CONSOLE)
+final class FormsIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    private final Store store;
+
+    FormsIT(Store store) {
+        this.store = store;
+    }
+
+    @Test
+    void numbersAndSizesLoseNoCharacter() {
+        String bucket = store.newBucket();
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket + "/settings")) {
+            console.button("Edit: Lifecycle").click();
+            Locator dialog = console.page().getByRole(AriaRole.DIALOG);
+            console.button("Add rule").click();
+            console.field("Larger than").pressSequentially("10 MB");
+            console.field("Delete current versions").selectOption("days");
+            console.field("Days").pressSequentially("1.5");
+            console.button("Add rule").click();
+            console.button("Save").click();
+            assertThat(console.field("Days")).hasValue("1.5");
+            assertThat(dialog).containsText("Enter a whole number.");
+            assertThat(store.request("GET", "/" + bucket + "?lifecycle").send().status())
+                    .isEqualTo(404);
+
+            console.field("Days").fill("2");
+            console.button("Save").click();
+            assertThat(dialog).hasCount(0);
+        }
+        LifecycleRule rule = store.s3()
+                .getBucketLifecycleConfiguration(get -> get.bucket(bucket))
+                .rules()
+                .getFirst();
+        assertThat(rule.expiration().days()).isEqualTo(2);
+        assertThat(rule.filter().objectSizeGreaterThan()).isEqualTo(10_000_000);
+    }
+
+    @Test
+    void aFormIsSentOnceAndTakesBackWhatItNoLongerShows() {
+        String user = store.freshName();
+        try (Console console = CHROMIUM.signedIn(store).go("/people")) {
+            Page page = console.page();
+            List<String> changes = new ArrayList<>();
+            page.onRequest(request -> {
+                if (!request.method().equals("GET") && request.url().contains("/users")) {
+                    changes.add(request.method() + " " + request.url().replaceAll(".*/", ""));
+                }
+            });
+            List<Route> held = new ArrayList<>();
+            page.route("**/users/*/policies/AmazonS3ReadOnlyAccess", held::add);
+            console.button("Create user").click();
+            console.field("Name").fill(user);
+            for (String policy : List.of("AmazonS3FullAccess", "AmazonS3ReadOnlyAccess")) {
+                console.field("Policies").click();
+                page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName(policy))
+                        .click();
+            }
+            console.button("Create").evaluate("button => { button.click(); button.click(); }");
+            page.waitForCondition(() -> !held.isEmpty());
+            assertThat(console.button("Cancel")).isDisabled();
+            console.button("Close").click();
+            held.getFirst().abort();
+
+            assertThat(console.button("Cancel")).isEnabled();
+            console.field("Policies").press("Backspace");
+            console.field("Policies").press("Backspace");
+            console.button("Create").click();
+            assertThat(console.find(AriaRole.HEADING, user)).isVisible();
+            assertThat(changes)
+                    .containsExactly(
+                            "POST users",
+                            "PUT AmazonS3FullAccess",
+                            "PUT AmazonS3ReadOnlyAccess",
+                            "DELETE AmazonS3FullAccess");
+        }
+    }
+}
