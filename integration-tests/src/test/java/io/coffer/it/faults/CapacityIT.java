@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 class CapacityIT {
     private static final int HOSTS = 4;
     private static final int LENGTH = 4_000_000;
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofMinutes(3);
 
     private final byte[] body = new byte[LENGTH];
     private int objects;

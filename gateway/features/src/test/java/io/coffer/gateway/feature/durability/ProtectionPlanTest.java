@@ -69,9 +69,9 @@ final class ProtectionPlanTest {
         groups.add(new MetadataGroup(GroupId.SYSTEM, ids.subList(0, 3)));
     }
 
-    /** A disk counts as nearly full while 2 % of it are free, and as much of its used space is its reserve. */
+    /** 3 % of each disk stay free, and 2 % count as its reserve. */
     private static long withoutMargin(long bytes) {
-        return bytes - bytes / 25;
+        return bytes - bytes / 20;
     }
 
     private ClusterMap map() {
@@ -111,7 +111,7 @@ final class ProtectionPlanTest {
         metaservers(5);
         ProtectionPlan.Outlook outlook = outlook("ec-4+2");
         assertThat(outlook.space().total()).isCloseTo(withoutMargin(16 * TIB), within(64L));
-        assertThat(outlook.space().free()).isCloseTo(withoutMargin(8 * TIB), within(64L));
+        assertThat(outlook.space().free()).isCloseTo(withoutMargin(16 * TIB) - 16 * TIB * 48 / 100, within(64L));
         assertThat(outlook.metadataMembers()).isEqualTo(5);
         assertThat(outlook.losses())
                 .startsWith(

@@ -159,7 +159,7 @@ final class AdminProtectionTest extends AdminFixture {
     @Test
     void aPlanIsGivenForANameOrADefinition() {
         JsonNode plan = ok("POST", "/v1/protection/plan", json("{'large':'ec-4+2'}"));
-        assertThat(plan.get("usableBytes").asLong()).isCloseTo(4L << 40, withinPercentage(3));
+        assertThat(plan.get("usableBytes").asLong()).isCloseTo(4L << 40, withinPercentage(4));
         assertThat(plan.get("losses").get(1).get("writesAsCopies").asInt()).isEqualTo(2);
         ObjectNode named = (ObjectNode) ok("GET", POLICIES + "/EC-4%2B2/plan", "");
         assertThat(named.remove("tolerance"))

@@ -177,8 +177,8 @@ final class ClassAlarmsTest extends AdminFixture {
         expect("CRITICAL NO_OPEN_VOLUME disk class default");
         group.tell(new ProtectionCommand.SetDefaultPolicy(null, "fast"));
         assertThat(expect().at("/capacity/usableBytes").asLong())
-                .as("without the margin of 2 %")
-                .isEqualTo(88_880);
+                .as("without the margin of 3 %")
+                .isEqualTo(87_870);
     }
 
     @Test

@@ -125,7 +125,7 @@ public record UsableSpace(long total, long free) {
                 .filter(disks -> 2 * ofDisks(domains, kind, without(disks, all), _ -> 0).total >= whole)
                 .findFirst()
                 .orElse(List.of());
-        UsableSpace left = ofDisks(domains, kind, without(lost, all), Disk::nearlyFullBytes);
+        UsableSpace left = ofDisks(domains, kind, without(lost, all), UsableSpace::margin);
         if (left.total == 0) {
             return NONE;
         }
@@ -134,6 +134,11 @@ public record UsableSpace(long total, long free) {
         long free = left.free - (long) (objectsPerByte * sum(lost, data));
         long stored = (long) (objectsPerByte * sum(all, data));
         return new UsableSpace(Math.clamp(free + stored, 1, left.total), Math.max(0, free));
+    }
+
+    /** A nearly full disk takes no rebuilt member. Half as much again is allowed for the headers, tags and index of the chunks. */
+    private static long margin(Disk disk) {
+        return disk.nearlyFullBytes() * 3 / 2;
     }
 
     private static List<Disk> without(List<Disk> some, List<Disk> all) {

@@ -40,20 +40,20 @@ class UsableSpaceTest {
     @Test
     void clientsGetTheSpaceThatLeavesRoomToRebuildAHostOrElseADisk() {
         assertThat(UsableSpace.forClients(cluster(4, 2, 980), "ec-4+2", MemberSizes.UNKNOWN))
-                .isEqualTo(new UsableSpace(4 * 960, 4 * 960));
+                .isEqualTo(new UsableSpace(4 * 950, 4 * 950));
         assertThat(UsableSpace.forClients(cluster(4, 2, 680), "ec-4+2", MemberSizes.UNKNOWN))
-                .isEqualTo(new UsableSpace(4 * 960, 4 * 960 - 1600));
+                .isEqualTo(new UsableSpace(4 * 950, 4 * 950 - 1600));
         assertThat(UsableSpace.forClients(cluster(4, 2, 200), "ec-4+2", MemberSizes.UNKNOWN)
                         .free())
                 .isZero();
         assertThat(UsableSpace.forClients(cluster(3, 2, 980), "replica-3", MemberSizes.UNKNOWN)
                         .free())
                 .as("one disk of a host")
-                .isEqualTo(960);
+                .isEqualTo(950);
         assertThat(UsableSpace.forClients(cluster(3, 1, 980), "replica-3", MemberSizes.UNKNOWN)
                         .free())
                 .as("nothing can be rebuilt")
-                .isEqualTo(960);
+                .isEqualTo(950);
     }
 
     @Test
@@ -64,7 +64,7 @@ class UsableSpaceTest {
                 disk(3, Disk.State.HEALTHY, 50, 49));
         ClusterMap map = ClusterMap.of(1, List.of(new Node(NODE, "site/rack/node", "")), disks, List.of());
         assertThat(UsableSpace.forClients(map, "replica-2", MemberSizes.UNKNOWN).free())
-                .isEqualTo(984);
+                .isEqualTo(974);
     }
 
     @Test
