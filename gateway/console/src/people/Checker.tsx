@@ -60,7 +60,7 @@ function requestFor(account: string, { kind, name, action, resource, context }: 
     return key ? [[key, value.trim()] as const] : [];
   });
   const listing = /^(s3:)?ListBucket(Versions)?$/i.test(action.trim());
-  const [, bucket, folder] = (listing && /^([^/]+)\/(.*)$/.exec(resource.replace(/^s3:\/\//, ""))) || [];
+  const [, bucket, folder] = (listing && /^([^/]+)\/(.*)$/.exec(resource.replace(/^(s3:)?\/+/, ""))) || [];
   return {
     account,
     user: kind === "user" ? name : undefined,

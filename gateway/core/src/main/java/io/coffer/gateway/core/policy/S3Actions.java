@@ -107,7 +107,7 @@ public final class S3Actions {
     }
 
     /** An action of S3 in its proper case; any other as it is. */
-    static String spelled(String action) {
+    public static String spelled(String action) {
         return BY_LOWER_CASE.getOrDefault(action.toLowerCase(Locale.ROOT), action);
     }
 

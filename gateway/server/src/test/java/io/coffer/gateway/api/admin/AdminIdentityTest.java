@@ -201,6 +201,8 @@ final class AdminIdentityTest extends TenantsFixture {
         JsonNode denied = call(question.formatted("wares/k", "'aws:referer':'home'"));
         assertThat(denied.get("decision").asString()).isEqualTo("EXPLICIT_DENY");
         assertThat(denied.get("why").asString()).contains("Closed");
+        assertThat(call(question.formatted("/wares/k", "'aws:referer':'home'"))).isEqualTo(denied);
+        refused(send(question.formatted("wares/k", "").replace("GetObject", "HeadObject")), 400, "InvalidArgument");
         assertThat(call(question.formatted("none/k", "")).get("decision").asString())
                 .isEqualTo("IMPLICIT_DENY");
         call("POST tenants/campus/disable");

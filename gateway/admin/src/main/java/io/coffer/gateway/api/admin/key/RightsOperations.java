@@ -26,6 +26,7 @@ import io.coffer.gateway.core.policy.Evaluator;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Resource;
 import io.coffer.gateway.core.policy.Rights;
+import io.coffer.gateway.core.policy.S3Actions;
 import io.coffer.gateway.core.policy.Verdict;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -146,7 +147,14 @@ final class RightsOperations {
         if (!ACTION.matcher(typed).matches()) {
             throw AdminException.invalid("'action' must be one action without wildcards, such as s3:GetObject");
         }
-        return typed.contains(":") ? typed : "s3:" + typed;
+        String action = S3Actions.spelled(typed.contains(":") ? typed : "s3:" + typed);
+        // A wildcard would allow an unknown action, although the request that was meant may be denied.
+        if (action.regionMatches(true, 0, "s3:", 0, 3) && S3Actions.scope(action) == null) {
+            throw AdminException.invalid(
+                    "'%s' is no action of a policy; name the action that the operation needs, such as s3:GetObject for HeadObject"
+                            .formatted(typed));
+        }
+        return action;
     }
 
     private static String arn(String typed) throws AdminException {
@@ -155,7 +163,7 @@ final class RightsOperations {
         }
         return typed.startsWith("arn:") || typed.equals("*")
                 ? typed
-                : Resource.S3_PREFIX + typed.replaceFirst("^s3://", "");
+                : Resource.S3_PREFIX + typed.replaceFirst("^(s3:)?/+", "");
     }
 
     /** The policy of a bucket that the caller does not reach must not be found out by trying values. */
