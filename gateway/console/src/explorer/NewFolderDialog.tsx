@@ -10,7 +10,7 @@ import { t } from "./texts";
 
 export function NewFolderDialog({ bucket, prefix, onClose }: { bucket: string; prefix: string; onClose: () => void }) {
   const [name, setName] = useState("");
-  const key = prefix + asFolder(name);
+  const key = prefix + asFolder(name.replace(/^\/+/, ""));
   const create = () =>
     s3({ method: "PUT", bucket, key, headers: { "If-None-Match": "*" }, action: "s3:PutObject" }).catch((error) => {
       throw isRefusal(error, "PreconditionFailed") ? new Error(t.folderExists) : error;
@@ -20,6 +20,7 @@ export function NewFolderDialog({ bucket, prefix, onClose }: { bucket: string; p
       title={t.newFolder}
       submit={common.create}
       command={shell("aws s3api put-object --bucket", bucket, "--key", key, "--if-none-match", "*")}
+      disabled={name !== "" && key === prefix}
       onSubmit={create}
       onClose={onClose}
     >

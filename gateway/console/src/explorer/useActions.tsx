@@ -1,5 +1,6 @@
 import { Menu } from "@mantine/core";
 import { ArchiveRestore, Copy, Download, FolderInput, Link, type LucideIcon, Shredder, Trash2 } from "lucide-react";
+import { useState } from "react";
 import { usePermissions } from "../session/usePermissions";
 import { ShareDialog } from "../sharing/ShareDialog";
 import { useDialog } from "../ui/Dialog";
@@ -41,6 +42,7 @@ interface Options {
 export function useActions({ bucket, prefix, withDeleted, can, onRemoved }: Options) {
   const [dialog, open] = useDialog();
   const past = usePast();
+  const [removing] = useState(() => new Set<string>());
   const canAnywhere = usePermissions();
   const mayRead = !!past || can("s3:GetObject");
   const mayDeleteVersions = can("s3:ListBucketVersions") && can("s3:DeleteObjectVersion");
@@ -71,11 +73,23 @@ export function useActions({ bucket, prefix, withDeleted, can, onRemoved }: Opti
   };
 
   /** The state of versioning is read at this moment, because it decides whether a deletion needs a question. */
-  const remove = async (entries: Entry[]) => {
+  const removeOrAsk = async (entries: Entry[]) => {
     const versioning = await versioningOf(bucket);
     if (versioning === "Enabled") return removeNow(entries, true);
     const start = () => removeNow(entries, false);
     open((close) => <DeleteDialog {...{ bucket, entries, versioning, start }} onClose={close} />);
+  };
+
+  /** A second click would add a second delete marker, which Undo does not remove. */
+  const remove = async (entries: Entry[]) => {
+    const others = entries.filter(({ key }) => !removing.has(key));
+    if (others.length === 0) return;
+    for (const { key } of others) removing.add(key);
+    try {
+      await removeOrAsk(others);
+    } finally {
+      for (const { key } of others) removing.delete(key);
+    }
   };
 
   const purge = (entries: Entry[]) => {

@@ -91,6 +91,7 @@ export function RolePage() {
         trust
         name={role.name}
         stored={document}
+        read={async () => (await answer(admin.GET(ROUTES.role, about(role)))).trustPolicy}
         change={(text) => setTrustPolicy(role, text)}
         onClose={close}
       />

@@ -66,7 +66,13 @@ export function Permissions({ holder, shown, open }: Props) {
     inlineDocument(holder, name).then((stored) => {
       open((close) =>
         may(`Put${noun}Policy`) ? (
-          <EditDocument name={name} stored={stored} change={(text) => putInline(holder, name, text)} onClose={close} />
+          <EditDocument
+            name={name}
+            stored={stored}
+            read={() => inlineDocument(holder, name)}
+            change={(text) => putInline(holder, name, text)}
+            onClose={close}
+          />
         ) : (
           <Dialog title={name} size="xl" onClose={close}>
             <JsonEditor label={t.document} value={pretty(stored)} />

@@ -86,7 +86,13 @@ export function PolicyPage() {
   const own = query.data?.builtIn === false;
   const edit = (stored: object) =>
     open((close) => (
-      <EditDocument name={policy.name} stored={stored} change={(text) => updatePolicy(policy, text)} onClose={close} />
+      <EditDocument
+        name={policy.name}
+        stored={stored}
+        read={async () => (await answer(admin.GET(ROUTES.policy, about(policy)))).document}
+        change={(text) => updatePolicy(policy, text)}
+        onClose={close}
+      />
     ));
   return (
     <EntityPage

@@ -8,7 +8,7 @@ import { JsonEditor } from "../../ui/JsonEditor";
 import { common } from "../../ui/texts";
 import { State } from "../../ui/values";
 import { t } from "../texts";
-import { type Change, submitting } from "../useChanges";
+import type { Change } from "../useChanges";
 import { pretty } from "./templates";
 
 interface Props {
@@ -51,22 +51,39 @@ interface EditProps {
   name: string;
   trust?: boolean;
   stored: object;
+  /** Reads the document as it is stored now. */
+  read: () => Promise<object>;
   change: (document: string) => Change;
   onClose: () => void;
 }
 
-/** Replaces the document of a managed, inline or trust policy. */
-export function EditDocument({ name, trust, stored, change, onClose }: EditProps) {
+/** Replaces the document of a managed, inline or trust policy. If somebody else has changed it meanwhile, the person first sees their version. */
+export function EditDocument({ name, trust, stored, read, change, onClose }: EditProps) {
   const [document, setDocument] = useState(() => pretty(stored));
+  const [theirs, setTheirs] = useState<string>();
+  const { command, run } = change(document);
+  const save = async () => {
+    const present = pretty(await read());
+    if (present === (theirs ?? pretty(stored))) return run();
+    setTheirs(present);
+    throw new Error(t.changedMeanwhile);
+  };
   return (
     <FormDialog
       title={t.editTitle(name)}
       size="xl"
       submit={common.save}
       onClose={onClose}
-      {...submitting(change(document))}
+      command={command}
+      onSubmit={save}
     >
       <PolicyEditor trust={trust} value={document} onChange={setDocument} />
+      {theirs && (
+        <Stack gap={6}>
+          <Input.Label labelElement="div">{t.storedNow}</Input.Label>
+          <JsonEditor label={t.storedNow} value={theirs} />
+        </Stack>
+      )}
     </FormDialog>
   );
 }

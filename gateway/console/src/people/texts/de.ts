@@ -58,6 +58,9 @@ export const de: typeof en = {
   inAllAccounts: "In allen Konten",
   partlyDone: "Die ersten Schritte sind erledigt. Schlägt einer fehl, korrigieren Sie ihn und senden Sie erneut ab.",
   deleteTitle: (name) => `${name} löschen?`,
+  changedMeanwhile:
+    "Jemand anderes hat diese Richtlinie geändert, deshalb wurde nichts gespeichert. Übernehmen Sie die Änderungen in Ihren Text und speichern Sie erneut.",
+  storedNow: "Jetzt gespeichert",
   editTitle: (name) => `${name} bearbeiten`,
   deleted: (name) => `${name} wurde gelöscht.`,
   nowEnabled: (name) => `${name} ist aktiviert.`,

@@ -54,6 +54,9 @@ export const en = {
   inAllAccounts: "In all accounts",
   partlyDone: "The first steps are done. If one fails, correct it and submit again to continue.",
   deleteTitle: (name: string) => `Delete ${name}?`,
+  changedMeanwhile:
+    "Somebody else has changed this policy, so nothing was saved. Copy their changes into your text, and save again.",
+  storedNow: "Stored now",
   editTitle: (name: string) => `Edit ${name}`,
   deleted: (name: string) => `${name} was deleted.`,
   nowEnabled: (name: string) => `${name} is enabled.`,

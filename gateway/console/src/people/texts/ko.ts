@@ -53,6 +53,9 @@ export const ko: typeof en = {
   inAllAccounts: "모든 계정에서",
   partlyDone: "앞 단계는 완료되었습니다. 실패한 단계가 있으면 수정한 뒤 다시 제출하여 계속하세요.",
   deleteTitle: (name) => `${name}을(를) 삭제할까요?`,
+  changedMeanwhile:
+    "다른 사람이 이 정책을 변경하여 저장하지 않았습니다. 변경 내용을 내 문서에 반영한 뒤 다시 저장하세요.",
+  storedNow: "현재 저장된 내용",
   editTitle: (name) => `${name} 편집`,
   deleted: (name) => `${name}을(를) 삭제했습니다.`,
   nowEnabled: (name) => `${name}을(를) 활성화했습니다.`,
