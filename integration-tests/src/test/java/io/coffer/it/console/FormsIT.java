@@ -82,7 +82,7 @@ final class FormsIT {
                             .body(theirs)
                             .send()
                             .status())
-                    .isEqualTo(200);
+                    .isEqualTo(204);
 
             console.button("Save").click();
             assertThat(console.field("Stored now")).containsText("Deny");
