@@ -156,7 +156,7 @@ class PlannedWorkPageIT {
         assertThat(
                         rack.host(4)
                                 .sh(
-                                        "find / -xdev -iname '*coffer*' -not -path '/root/*' -not -path '/var/log/*'; grep -hs -e /disks -e coffer /etc/fstab /etc/passwd; grep /disks /proc/mounts || true"))
+                                        "find / -xdev -iname '*coffer*' -not -path '/root/*' -not -path '/var/log/*'; grep -hs -e /disks -e coffer /etc/fstab /etc/passwd || true; grep /disks /proc/mounts || true"))
                 .isEmpty();
         awaitHealth(Rack.HOSTS - 1);
     }
