@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -109,9 +110,18 @@ final class DurableAppends {
         }
     }
 
+    /** A leader may call before a starting member has opened its log. It gets Ratis' own refusal for that case, which is not logged with a stack trace. */
+    private static RaftLog logOf(RaftServer.Division member) throws ServerNotReadyException {
+        try {
+            return member.getRaftLog();
+        } catch (IllegalStateException e) {
+            throw new ServerNotReadyException(e.getMessage());
+        }
+    }
+
     private CompletableFuture<AppendEntriesReplyProto> append(
             RaftServer.Division member, AppendEntriesRequestProto received) throws IOException {
-        RaftLog log = member.getRaftLog();
+        RaftLog log = logOf(member);
         boolean overlaps = received.getEntriesCount() > 0
                 && (mayFollowAnotherLeader(member, received.getLeaderTerm())
                         || received.getEntries(0).getIndex() < log.getNextIndex());
