@@ -77,6 +77,16 @@ final class LocalReadsTest {
         return reads.read(CHUNK, offset, target, chunk -> place());
     }
 
+    /** The kernel may take pages out of its cache at any time. Fails if it has not done so. */
+    private void reloadEvicted() throws IOException {
+        try (StorageFile written = RealFileSystem.openHere(file.toString())) {
+            assertThat(written.readCached(ByteBuffer.allocateDirect(content.length), 0))
+                    .as("a read has failed although the whole file is cached")
+                    .isFalse();
+        }
+        assertThat(file).hasBinaryContent(content);
+    }
+
     private void change(int at) throws IOException {
         byte[] changed = content.clone();
         changed[at]++;
@@ -84,12 +94,14 @@ final class LocalReadsTest {
     }
 
     @Test
-    void readsAnyRangeAndAsksOnceWhereItIs() throws ChunkException {
+    void readsAnyRangeAndAsksOnceWhereItIs() throws ChunkException, IOException {
         for (int i = 0; i < 200; i++) {
             int offset = i % 3 == 0 ? random.nextInt(4) * BlockChecksums.BLOCK_SIZE : random.nextInt(LENGTH + 1);
             int length = i % 5 == 0 ? LENGTH - offset : random.nextInt(LENGTH - offset + 1);
             ByteBuffer target = ByteBuffer.allocateDirect(length + 7).position(7);
-            assertThat(read(offset, target)).isTrue();
+            while (!read(offset, target)) {
+                reloadEvicted();
+            }
             assertThat(target.hasRemaining()).isFalse();
             assertThat(target.position(7)).isEqualTo(ByteBuffer.wrap(content, AT + offset, length));
         }
