@@ -99,8 +99,9 @@ final class LocalReadsTest {
             int offset = i % 3 == 0 ? random.nextInt(4) * BlockChecksums.BLOCK_SIZE : random.nextInt(LENGTH + 1);
             int length = i % 5 == 0 ? LENGTH - offset : random.nextInt(LENGTH - offset + 1);
             ByteBuffer target = ByteBuffer.allocateDirect(length + 7).position(7);
-            while (!read(offset, target)) {
+            if (!read(offset, target)) {
                 reloadEvicted();
+                assertThat(read(offset, target)).isTrue();
             }
             assertThat(target.hasRemaining()).isFalse();
             assertThat(target.position(7)).isEqualTo(ByteBuffer.wrap(content, AT + offset, length));

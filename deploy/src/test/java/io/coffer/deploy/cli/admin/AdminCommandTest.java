@@ -494,7 +494,7 @@ final class AdminCommandTest extends AdminCommandFixture {
 
         answers.put("GET /v1/status", "{\"ready\":false,\"notReady\":\"no leader\"}");
         assertThat(run("status")).isZero();
-        assertThat(out.toString()).containsPattern("not ready +no leader");
+        assertThat(out.toString()).contains("not ready        no leader");
     }
 
     @Test
