@@ -68,6 +68,9 @@ public final class Coffer implements Callable<Integer> {
     private Coffer() {}
 
     public static void main(String[] args) {
+        if (args.length > 0 && args[0].equals("admin")) {
+            TlsWarmUp.begin();
+        }
         System.exit(run(args));
     }
 

@@ -4,13 +4,10 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The release of this program. It also logs when the cluster is still at the version of an earlier release. */
 public final class ProgramVersion {
-    private static final Logger LOG = LoggerFactory.getLogger(ProgramVersion.class);
-
     private ProgramVersion() {}
 
     /** The version in the jar's manifest, such as {@code 0.3.0}. */
@@ -26,6 +23,9 @@ public final class ProgramVersion {
     }
 
     public static void logUnfinishedUpgrade(ClusterIdReply cluster) {
-        cluster.unfinishedUpgrade().ifPresent(note -> LOG.info("this is release {}; {}", text(), note));
+        // A logger in a static field would start the logging framework for coffer --version.
+        cluster.unfinishedUpgrade()
+                .ifPresent(note ->
+                        LoggerFactory.getLogger(ProgramVersion.class).info("this is release {}; {}", text(), note));
     }
 }

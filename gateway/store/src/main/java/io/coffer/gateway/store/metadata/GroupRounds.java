@@ -16,7 +16,7 @@ import java.util.List;
 public final class GroupRounds implements Step {
 
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
-    private static final Duration AFTER_PROGRESS = Duration.ofMillis(100);
+    private static final Duration WHILE_BUSY = Duration.ofMillis(100);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
     private final GroupRotation rotation = new GroupRotation();
@@ -26,7 +26,7 @@ public final class GroupRounds implements Step {
 
     private String problem = "";
     private boolean hasFailed;
-    private boolean hasProgressed;
+    private boolean expectsMore;
 
     /** The groups that may have work; none to skip the round. */
     @FunctionalInterface
@@ -50,7 +50,7 @@ public final class GroupRounds implements Step {
         hasFailed = false;
         if (round.isEmpty()) {
             problem = "";
-            hasProgressed = false;
+            expectsMore = false;
             List<GroupId> all = groups.get();
             // A skipped round must not make the rotation forget the busy groups.
             if (!all.isEmpty()) {
@@ -85,13 +85,13 @@ public final class GroupRounds implements Step {
         round.add(step);
     }
 
-    /** Notes that work has left a queue. More may have joined it meanwhile, so the next round follows soon. */
-    public void progressed() {
-        hasProgressed = true;
+    /** Lets the next round follow soon, because work is joining the queues. */
+    public void expectMore() {
+        expectsMore = true;
     }
 
     Duration pause() {
-        return !problem.isEmpty() ? AFTER_FAILURE : hasProgressed ? AFTER_PROGRESS : BETWEEN_ROUNDS;
+        return !problem.isEmpty() ? AFTER_FAILURE : expectsMore ? WHILE_BUSY : BETWEEN_ROUNDS;
     }
 
     public void fail(Exception cause) {
@@ -110,9 +110,13 @@ public final class GroupRounds implements Step {
         return hasFailed;
     }
 
-    /** A job that begins a round every few seconds. */
-    public Job job(JobKind kind) {
-        return Job.of(kind, this, () -> round.isEmpty() ? AFTER_FAILURE : Duration.ZERO, this::pause)
+    /**
+     * A job that begins a round every few seconds.
+     *
+     * @param step calls {@link #run}
+     */
+    public Job job(JobKind kind, Step step) {
+        return Job.of(kind, step, () -> round.isEmpty() ? AFTER_FAILURE : Duration.ZERO, this::pause)
                 .firstAfter(BETWEEN_ROUNDS);
     }
 }

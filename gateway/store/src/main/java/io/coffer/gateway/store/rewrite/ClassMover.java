@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.rewrite;
 
+import io.coffer.common.concurrent.Signal;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
@@ -86,11 +87,14 @@ public final class ClassMover implements Step {
 
     Job job() {
         if (isForLocks) {
-            return rounds.job(JobKind.TIER_LOCKS).resting(1);
+            return rounds.job(JobKind.TIER_LOCKS, this).resting(1);
         }
         Pace pace = new Pace(metadata::routedCalls, Ticker.SYSTEM);
+        Signal uploading = new Signal();
+        Signal.Listening _ = rewrites.tiers.classes().assignments().listen(uploading::raise);
         // A move to a remote mostly waits. Only a move to the cluster's own disks competes with the clients.
-        return rounds.job(JobKind.TIER_MOVES)
+        return rounds.job(JobKind.TIER_MOVES, this)
+                .wokenBy(uploading)
                 .resting(() ->
                         rounds.hasFailed() ? REST_AFTER_FAILURE : Math.min(hasWrittenDisks ? 1 : 0, pace.restFactor()));
     }
@@ -98,7 +102,11 @@ public final class ClassMover implements Step {
     @Override
     public Progress run() throws Exception {
         hasWrittenDisks = false;
-        return rounds.run();
+        Progress progress = rounds.run();
+        if (!isForLocks && rewrites.tiers.classes().assignments().calm().isZero()) {
+            rounds.expectMore();
+        }
+        return progress;
     }
 
     private void list(GroupId group, @Nullable Revisit after) throws RefusedException, RequestException {
@@ -318,7 +326,7 @@ public final class ClassMover implements Step {
     private void finish(GroupId group, List<Revisit> moves) throws RefusedException, RequestException {
         if (!moves.isEmpty()) {
             metadata.submit(group, new TierCommand.FinishMoves(moves, isForLocks));
-            rounds.progressed();
+            rounds.expectMore();
         }
     }
 }

@@ -75,7 +75,7 @@ public final class Restorer implements Step {
     }
 
     Job job() {
-        return rounds.job(JobKind.TIER_RESTORES).resting(() -> rounds.hasFailed() ? 1 : 0);
+        return rounds.job(JobKind.TIER_RESTORES, this).resting(() -> rounds.hasFailed() ? 1 : 0);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.tier;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Sites;
+import io.coffer.common.concurrent.Activity;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
@@ -10,6 +11,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
@@ -28,13 +30,20 @@ public final class ClassCatalog {
 
     private final ClusterMapCache maps;
     private final NamedValue<List<StorageClass>, RequestException> stored;
+    private final Activity assignments;
     private volatile @Nullable Cached cached;
 
     private record Cached(List<StorageClass> all, long readNanos) {}
 
-    ClassCatalog(MetadataService metadata, ClusterMapCache maps) {
+    ClassCatalog(MetadataService metadata, ClusterMapCache maps, Ticker ticker) {
         this.maps = maps;
         this.stored = StorageClass.stored(metadata);
+        this.assignments = new Activity(ticker);
+    }
+
+    /** The uploads through this gateway that name a class. Their keys join the queue of moves when they commit. */
+    public Activity assignments() {
+        return assignments;
     }
 
     /** All classes as they are stored now. */
@@ -82,7 +91,9 @@ public final class ClassCatalog {
                 || (StorageClasses.isLabel(name) && (found.isEmpty() || !staysInSites(bucket, found.get())))) {
             return ClassMark.NONE.onto(attributes, name);
         }
-        return require(bucket, name).mark().onto(attributes, name);
+        ClassMark mark = require(bucket, name).mark();
+        assignments.note();
+        return mark.onto(attributes, name);
     }
 
     /** The class with this name, if it takes objects. */

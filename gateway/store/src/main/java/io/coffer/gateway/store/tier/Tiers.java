@@ -77,7 +77,7 @@ public final class Tiers implements Measured {
         this.buckets = buckets;
         this.random = random;
         this.ticker = ticker;
-        this.classes = new ClassCatalog(metadata, maps);
+        this.classes = new ClassCatalog(metadata, maps, ticker);
         this.reads = new TierReads(classes, buckets, counts, this::noteArchived);
         this.states =
                 new NamedValue<>(metadata, ValueNames.TIER_STATES, Map.of(), TierState::decode, TierState::encode);

@@ -35,13 +35,13 @@ final class GroupRoundsTest {
     }
 
     @Test
-    void onlyARoundThatHasFinishedWorkIsSoonFollowedByTheNext() throws Exception {
+    void onlyARoundThatExpectsMoreWorkIsSoonFollowedByTheNext() throws Exception {
         ofFirstGroup = Refusal.WRONG_PARTITION;
         round();
         Duration idle = rounds.pause();
 
         rounds.run();
-        rounds.progressed();
+        rounds.expectMore();
         round();
         assertThat(rounds.pause()).isLessThan(idle);
 

@@ -3,21 +3,26 @@ package io.coffer.gateway.store.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.tier.ClassChange;
+import io.coffer.common.metadata.tier.ClassMark;
 import io.coffer.common.metadata.tier.Retrieval;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierCommand;
@@ -134,6 +139,25 @@ class TieringTest extends RewriteFixture {
                 .isEqualTo(chunks + 3);
         assertThat(remote.objects).isEmpty();
         assertThat(tiers.classes().all()).isEmpty();
+    }
+
+    /** The jobs' clock never reaches their first regular round. */
+    @Test
+    void anUploadWithAClassIsMovedWithoutWaitingForTheNextRound() throws Exception {
+        time.advance(Duration.ofMinutes(1));
+        Scheduler scheduler = new Scheduler(time, time);
+        try (var _ = scheduler.start(rewrites.jobs(() -> hash -> true, Duration.ofDays(1)))) {
+            tiers.classes().assign(bucket, ClassMark.NONE.onto(ObjectAttributes.EMPTY, "COLD"));
+            await().until(() -> scheduler.statuses().stream()
+                    .anyMatch(job -> job.kind() == JobKind.TIER_MOVES && job.lastRunMillis() > 0));
+            put(bucket, "k", LARGE);
+            transition(head("k"), cold);
+
+            await().untilAsserted(() -> {
+                time.advance(Duration.ofMillis(15));
+                assertThat(volumes("k")).containsExactly(cold.id());
+            });
+        }
     }
 
     @Test
