@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** The browser of one test class: {@code @AutoClose static final Chromium CHROMIUM = new Chromium()}. Its tests are skipped without Debian's package. */
 public final class Chromium implements AutoCloseable {
     private static final Path PROGRAM = Path.of("/usr/bin/chromium");
-    private static final int PATIENCE_MILLIS = 60_000;
+
+    /** A shorter one, such as {@code -Dcoffer.patience=10000}, lets a test that is being written fail sooner. */
+    private static final int PATIENCE_MILLIS = Integer.getInteger("coffer.patience", 60_000);
 
     private @Nullable Playwright playwright;
     private @Nullable Browser browser;
