@@ -43,7 +43,7 @@ public final class MetricHistory {
 
     private static final long MINUTE_MILLIS = 60_000;
 
-    /** Minutes without requests are stored in batches, so that an idle store rarely writes. */
+    /** Minutes without requests or a new count of objects are stored in batches, so that an idle store rarely writes. */
     private static final int IDLE_BATCH = 15;
 
     /** The minutes that are kept in memory while they cannot be stored. */
@@ -73,6 +73,9 @@ public final class MetricHistory {
 
     /** The last hour for which this process has stored the space of the disk classes. */
     private volatile long classesHour;
+
+    /** The count of objects in the last minute that this process has stored. */
+    private volatile long storedObjects = Sample.Levels.UNKNOWN;
 
     private record Estimate(long minute, OptionalLong perDay) {}
 
@@ -106,7 +109,7 @@ public final class MetricHistory {
         if (isMinuteOver()) {
             endMinute(levels(_ -> true, objects));
         }
-        if (unstored.size() >= IDLE_BATCH || hasUnstoredRequests()) {
+        if (unstored.size() >= IDLE_BATCH || hasNews()) {
             store();
             storeClasses();
         }
@@ -115,7 +118,7 @@ public final class MetricHistory {
     /** Stores the last requests of a process that stops. Unreachable metadata delay the stop by a second at most. */
     public void finish() throws InterruptedException {
         endMinute(new Sample.Levels(Sample.Levels.UNKNOWN, Sample.Levels.UNKNOWN, Sample.Levels.UNKNOWN));
-        if (unstored.size() > 1 || hasUnstoredRequests()) {
+        if (unstored.size() > 1 || hasNews()) {
             Thread write = Thread.startVirtualThread(() -> {
                 try {
                     store();
@@ -155,8 +158,12 @@ public final class MetricHistory {
         }
     }
 
-    private boolean hasUnstoredRequests() {
-        return unstored.values().stream().anyMatch(sample -> sample.traffic().requests() > 0);
+    /** Only one gateway counts the objects, and it may serve no requests itself. The others learn its count from the stored minutes. */
+    private boolean hasNews() {
+        return unstored.values().stream()
+                .anyMatch(sample -> sample.traffic().requests() > 0
+                        || (sample.levels().objects() != Sample.Levels.UNKNOWN
+                                && sample.levels().objects() != storedObjects));
     }
 
     private void store() throws RefusedException, RequestException {
@@ -164,6 +171,9 @@ public final class MetricHistory {
         for (long hour : hoursOf(batch)) {
             pages.add(hour, writer, batch);
             unstored.headMap(batch.lastKey(), true).values().removeIf(sample -> sample.minute() / HOUR == hour);
+        }
+        if (!batch.isEmpty()) {
+            storedObjects = batch.lastEntry().getValue().levels().objects();
         }
     }
 
@@ -202,7 +212,21 @@ public final class MetricHistory {
         SortedMap<Long, Sample> own = new TreeMap<>(unstored);
         SortedMap<Long, Sample> found =
                 step % HOUR == 0 ? hours(from, now, own) : minutes(Math.max(from, now - DAY), now, own);
-        return Sample.rollUp(found.subMap(from, Math.max(from, now + 1)).values(), step);
+        return withLastCount(
+                Sample.rollUp(found.subMap(from, Math.max(from, now + 1)).values(), step));
+    }
+
+    /** A changed count of objects is stored at once, so an interval without a count has that of the interval before it. */
+    private static List<Sample> withLastCount(List<Sample> samples) {
+        List<Sample> counted = new ArrayList<>();
+        for (Sample sample : samples) {
+            boolean keepsItsOwn = counted.isEmpty() || sample.levels().objects() != Sample.Levels.UNKNOWN;
+            counted.add(
+                    keepsItsOwn
+                            ? sample
+                            : sample.withObjects(counted.getLast().levels().objects()));
+        }
+        return counted;
     }
 
     private SortedMap<Long, Sample> minutes(long from, long to, SortedMap<Long, Sample> own) throws RequestException {

@@ -40,6 +40,10 @@ public record Sample(long minute, long minutes, Traffic traffic, Levels levels) 
         }
     }
 
+    Sample withObjects(long objects) {
+        return new Sample(minute, minutes, traffic, new Levels(levels.usedBytes, levels.totalBytes, objects));
+    }
+
     /** Adds the sample of another process for the same minute. */
     Sample alongside(Sample other) {
         return new Sample(minute, minutes, traffic.plus(other.traffic), levels.then(other.levels));

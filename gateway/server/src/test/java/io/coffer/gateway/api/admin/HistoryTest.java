@@ -118,6 +118,22 @@ final class HistoryTest extends AdminFixture {
     }
 
     @Test
+    void theObjectsAreShownAtOnceAlthoughTheGatewayThatCountsThemIsIdle() throws Exception {
+        MetricHistory counting = gateway();
+        MetricHistory serving = gateway();
+        List<Long> counts = List.of(0L, 0L, 5L, 5L, 5L, 2L, 2L);
+        for (int minute = 0; minute < counts.size(); minute++) {
+            serve(serving, 1, 200, 1);
+            now += MINUTE;
+            serving.record(Sample.Levels.UNKNOWN);
+            counting.record(counts.get(minute));
+            assertThat(points("").findValues("objects"))
+                    .map(count -> count.isNull() ? Sample.Levels.UNKNOWN : count.asLong())
+                    .isEqualTo(counts.subList(0, minute + 1));
+        }
+    }
+
+    @Test
     void aRestartKeepsTheLastRequestsAndLeavesAGap() throws Exception {
         MetricHistory before = gateway();
         work(before, 1, MINUTE);
@@ -147,7 +163,10 @@ final class HistoryTest extends AdminFixture {
 
     @Test
     void anIdleStoreWritesFourTimesAnHourAndHasNoGaps() throws Exception {
+        now += HOUR - MINUTE;
         MetricHistory gateway = gateway();
+        // The first count of objects is stored at once.
+        work(gateway, 0, MINUTE);
         group.forgetCalls();
         for (int minute = 0; minute < 70; minute++) {
             work(gateway, 0, MINUTE);
