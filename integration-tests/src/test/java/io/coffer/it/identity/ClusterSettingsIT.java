@@ -224,21 +224,8 @@ class ClusterSettingsIT {
                 .doesNotContain("settings audit");
         assertThat(admin("alarm test")).contains("webhook");
 
-        int mail = Daemon.freePort();
         Path inbox = directory.resolve("inbox");
-        keep(new Daemon(
-                directory.resolve("mail.log"),
-                mail,
-                "/usr/bin/python3",
-                "-c",
-                MAIL_SERVER,
-                "" + mail,
-                "" + certificate,
-                SECRET,
-                "" + inbox));
-        String email =
-                "config set alarms.email from=a@example.org to=b@example.org user=coffer server=127.0.0.1:%d --file ca=%s password="
-                        .formatted(mail, ca);
+        String email = startMailServer(inbox);
         refused(email + "wrong", "535");
         admin(email + SECRET);
         assertThat(inbox).content().contains("b@example.org");
@@ -283,6 +270,23 @@ class ClusterSettingsIT {
         startServer(own);
         admin("tenant create later");
         await().until(() -> received("/second", "CreateTenant"));
+    }
+
+    @Test
+    void anAlarmArrivesByMail() throws Exception {
+        Daemon.assumeInstalled("/usr/lib/python3/dist-packages/aiosmtpd", "python3-aiosmtpd");
+        startServer("s3.address: 127.0.0.1:0");
+        Path inbox = directory.resolve("inbox");
+        admin(startMailServer(inbox) + SECRET);
+        admin("config set alarms name=Archive warning-after=0s");
+        Files.writeString(inbox, "");
+        assertThat(admin("alarm test")).contains("email");
+        assertThat(inbox).content().contains("Subject: [Archive] Test message").doesNotContain("BACKUP_FAILED");
+
+        refused("backup create --unencrypted " + Files.createFile(directory.resolve("file")), "is a file");
+        await().untilAsserted(() -> assertThat(inbox)
+                .content()
+                .contains("WARNING BACKUP_FAILED: metadata backup", "Check the backup location."));
     }
 
     @Test
@@ -351,6 +355,23 @@ class ClusterSettingsIT {
                 .until(() -> admin("config show").contains("two: the stored settings of tls.acme are not applied"));
         await().until(() -> admin("--json health").contains("cluster-settings on"));
         assertThat(admin("config show --differences")).doesNotContain("audit.");
+    }
+
+    /** Returns the command that makes the server a destination of alarms, up to the value of its password. */
+    private String startMailServer(Path inbox) throws IOException {
+        int port = Daemon.freePort();
+        keep(new Daemon(
+                directory.resolve("mail.log"),
+                port,
+                "/usr/bin/python3",
+                "-c",
+                MAIL_SERVER,
+                "" + port,
+                "" + certificate,
+                SECRET,
+                "" + inbox));
+        return "config set alarms.email from=a@example.org to=b@example.org user=coffer server=127.0.0.1:%d --file ca=%s password="
+                .formatted(port, ca);
     }
 
     private CofferServer startServer(String yaml) throws Exception {
