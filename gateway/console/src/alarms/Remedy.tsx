@@ -4,8 +4,8 @@ import { Link } from "react-router";
 import type { Task } from "../palette/tasks";
 import { useSession } from "../session/useSession";
 import "./alarms.css";
+import { Prose } from "../ui/Prose";
 import { t } from "./texts";
-import { withCommands } from "./withCommands";
 
 /** The console's part in a remedy. */
 export interface Offer {
@@ -19,7 +19,11 @@ export interface Offer {
 /** The remedy of an alarm or of an item of the hardening list. */
 export function Remedy({ text, advice, tasks = [], buttons }: Offer & { text: string }) {
   const { may } = useSession();
-  const original = <Text c="dimmed">{withCommands(text)}</Text>;
+  const original = (
+    <Text c="dimmed">
+      <Prose>{text}</Prose>
+    </Text>
+  );
   return (
     <>
       {advice ? <Text c="dimmed">{advice}</Text> : original}

@@ -2,8 +2,8 @@ import { Button, Group, NativeSelect, SimpleGrid } from "@mantine/core";
 import { ListFilter, Search } from "lucide-react";
 import { useState } from "react";
 import { useSearchParams } from "react-router";
-import { MomentInput } from "../ui/MomentInput";
 import { common } from "../ui/texts";
+import { MomentParameter } from "../ui/timeInputs";
 import { useParameter } from "../ui/useParameter";
 import { FilterInput } from "./FilterInput";
 import { t } from "./texts";
@@ -71,8 +71,8 @@ export function Filters({ withStrangers }: { withStrangers: boolean }) {
           {Object.entries(FIELDS).map(([name, label]) => (
             <FilterInput key={name} name={name} label={label} />
           ))}
-          <MomentInput name="since" label={t.since} />
-          <MomentInput name="until" label={t.until} />
+          <MomentParameter name="since" label={t.since} />
+          <MomentParameter name="until" label={t.until} />
         </SimpleGrid>
       )}
     </>

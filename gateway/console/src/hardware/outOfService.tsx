@@ -1,12 +1,12 @@
 import { Alert, Checkbox, Text, TextInput } from "@mantine/core";
 import { CircleCheck } from "lucide-react";
 import type { ReactNode } from "react";
-import { withCommands } from "../alarms/withCommands";
 import { isRefusal } from "../api/http";
 import { bytes, count, exactTime, sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { act, showDone } from "../ui/notices";
+import { Prose } from "../ui/Prose";
 import { useForm } from "../ui/useForm";
 import { Warning } from "../ui/Warning";
 import { type Disk, sum } from "./inventory";
@@ -65,7 +65,9 @@ export function Drain({ name, draining, effect, noun, argument, drain, undrain, 
         command={shell(`${command} drain`, argument, "--force")}
         onSubmit={() => drain(true)}
       >
-        <Warning>{withCommands(sentence(reason))}</Warning>
+        <Warning>
+          <Prose>{sentence(reason)}</Prose>
+        </Warning>
         <Text size="sm">{t.drainAnywayText}</Text>
       </FormDialog>
     ));

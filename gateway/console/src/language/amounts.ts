@@ -12,7 +12,7 @@ const TOO_LARGE = 2 ** 63;
 /**
  * Reads a size such as "500 GiB" or "1,5 tb", and returns NaN for anything else.
  * Three decimals are refused, because "1,000" and "1.000" mean different numbers in different languages.
- * `sizes.test.ts` keeps it in line with the server's reader.
+ * `reading.test.ts` keeps it in line with the server's reader.
  */
 export function parseSize(text: string): number {
   const [, whole = "", decimals = "", name = ""] = /^(\d+)(?:[.,](\d\d?))?\s*([a-z]+)$/i.exec(text.trim()) ?? [];
@@ -28,7 +28,13 @@ export function exactSize(size: number): string {
   return texts.findLast((text) => parseSize(text) === size) ?? `${size} B`;
 }
 
-export const parseCount = (text: string) => (/^\d{1,18}$/.test(text) ? Number(text) : Number.NaN);
+/** Reads a whole number. Its digits may be grouped by spaces, or as they are in the given language. */
+export function parseCount(text: string, locale = "en"): number {
+  const digits = text.replace(/\D/g, "");
+  if (!/^\d{1,18}$/.test(digits)) return Number.NaN;
+  const grouped = new Intl.NumberFormat(locale, { useGrouping: true }).format(BigInt(digits));
+  return text === digits || text === grouped || /^\d{1,3}(\s\d{3})+$/.test(text) ? Number(digits) : Number.NaN;
+}
 
 export const parsePercent = (text: string) => Number(/^(100|[1-9]\d?)\s*%?$/.exec(text)?.[1]);
 

@@ -1,12 +1,13 @@
 import { locale } from "./catalogue";
+import { STYLES } from "./moments";
 
 const whole = new Intl.NumberFormat(locale, { maximumFractionDigits: 0 });
 const short = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 });
 const percentage = new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 0 });
 const relative = new Intl.RelativeTimeFormat(locale, { numeric: "auto" });
-const day = new Intl.DateTimeFormat(locale, { dateStyle: "medium" });
-const minute = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "short" });
-const exact = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "long" });
+const day = new Intl.DateTimeFormat(locale, STYLES.day);
+const minute = new Intl.DateTimeFormat(locale, STYLES.minute);
+const exact = new Intl.DateTimeFormat(locale, STYLES.exact);
 
 export type Moment = string | number | Date;
 
@@ -25,7 +26,8 @@ const BYTE_UNITS = ["B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"];
 export function bytes(value: number): string {
   const power = Math.min(Math.max(Math.floor(Math.log2(Math.abs(value) * 1.0001) / 10), 0), BYTE_UNITS.length - 1);
   const scaled = value / 1024 ** power;
-  return `${(power === 0 || scaled >= 100 ? whole : short).format(scaled)}\u00a0${BYTE_UNITS[power]}`;
+  // A field would refuse "1,000 MiB" as ambiguous, so the digits are not grouped.
+  return `${power === 0 || scaled >= 100 ? Math.round(scaled) : short.format(scaled)}\u00a0${BYTE_UNITS[power]}`;
 }
 
 const DAY = 86_400;
@@ -40,7 +42,7 @@ function inLargestUnit(seconds: number): [number, "day" | "hour" | "minute" | "s
 
 export function duration(seconds: number): string {
   const [value, unit] = inLargestUnit(seconds);
-  return new Intl.NumberFormat(locale, { style: "unit", unit, unitDisplay: "long" }).format(value);
+  return new Intl.NumberFormat(locale, { style: "unit", unit, unitDisplay: "long", useGrouping: false }).format(value);
 }
 
 /** "2 hours ago" or "in 7 days", and the date of anything further away. */

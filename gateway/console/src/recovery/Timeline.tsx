@@ -9,8 +9,8 @@ import { Chart } from "../ui/chart/Chart";
 import { ACCENT, type Figure, RED, significant } from "../ui/chart/figure";
 import { useDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
-import { MomentInput } from "../ui/MomentInput";
 import { Section } from "../ui/Page";
+import { MomentParameter } from "../ui/timeInputs";
 import { useParameter } from "../ui/useParameter";
 import { State } from "../ui/values";
 import { Acknowledge } from "./Acknowledge";
@@ -73,7 +73,7 @@ export function Timeline({ bucket, window, own }: { bucket: string; window: Reco
       }
     >
       <Group gap="xs" align="flex-end">
-        <MomentInput name="at" label={t.moment} withSeconds />
+        <MomentParameter name="at" label={t.moment} />
         {browse && (
           <Button disabled={disabled} onClick={() => browse(at)}>
             {t.browse}

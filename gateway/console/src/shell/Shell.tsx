@@ -26,6 +26,7 @@ import { PageBoundary } from "./PageBoundary";
 import { PersonMenu } from "./PersonMenu";
 import { useSections } from "./sections";
 import { t } from "./texts";
+import { useKeptFocus } from "./useKeptFocus";
 
 const Palette = lazy(() => import("../palette"));
 const ReadOnly = lazy(() => import("../security/ReadOnly"));
@@ -52,6 +53,7 @@ export function Shell() {
   }, [current?.path, navigated]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: every page begins at its top
   useLayoutEffect(() => void window.scrollTo(0, 0), [pathname]);
+  useKeptFocus();
   useHotkeys([["mod+K", () => setSearching(true)]], []);
   return (
     <AppShell

@@ -1,6 +1,5 @@
 import { Button, Checkbox, List, SimpleGrid, Text } from "@mantine/core";
 import { Server } from "lucide-react";
-import { withCommands } from "../alarms/withCommands";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { isSingle } from "../hardware/inventory";
@@ -13,6 +12,7 @@ import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
+import { Prose } from "../ui/Prose";
 import { useForm } from "../ui/useForm";
 import { Facts, State } from "../ui/values";
 import { t } from "./texts";
@@ -83,7 +83,9 @@ function Remarks({ remarks }: { remarks: string[] }) {
   return (
     <List size="sm" spacing={4} className="wraps">
       {remarks.map((remark) => (
-        <List.Item key={remark}>{withCommands(sentence(remark))}</List.Item>
+        <List.Item key={remark}>
+          <Prose>{sentence(remark)}</Prose>
+        </List.Item>
       ))}
     </List>
   );

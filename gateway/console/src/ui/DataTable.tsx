@@ -1,11 +1,11 @@
 import { Paper, Skeleton, Table, Text, UnstyledButton, VisuallyHidden } from "@mantine/core";
-import { useMediaQuery } from "@mantine/hooks";
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import type { Rows } from "../api/queries";
 import { Failure } from "./Failure";
 import { common } from "./texts";
-import { useRenderedRows } from "./useRenderedRows";
+import { useFirstLine } from "./useFirstLine";
+import { ALWAYS_RENDERED, useRenderedRows } from "./useRenderedRows";
 import { type SortValue, useSorted } from "./useSorted";
 
 export interface Column<T> {
@@ -20,9 +20,12 @@ export interface Column<T> {
   /** In pixels. The columns without a width share the rest. */
   width?: number;
   alignRight?: boolean;
-  /** Omits the column on narrow screens. */
+  /** On a narrow screen, the columns that do not fit stand below the others, and these go first. */
   wideOnly?: boolean;
 }
+
+/** The height of each column that stands below the others. */
+const LOWER_LINE = 30;
 
 interface Props<T> {
   label: string;
@@ -44,13 +47,15 @@ interface Props<T> {
 export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty, dense, sorting }: Props<T>) {
   const { error, retry, loadMore } = rows;
   const { items, order, toggle } = { ...useSorted(rows, columns), ...sorting };
-  const height = dense ? 34 : 44;
   const body = useRef<HTMLTableSectionElement>(null);
-  const narrow = useMediaQuery("(max-width: 62em)", false, { getInitialValueInEffect: false });
   const shown = columns.filter(
-    ({ wideOnly, hideIfUniform, sortBy }) =>
-      !(narrow && wideOnly) && !(hideIfUniform && sortBy && new Set(items?.map(sortBy)).size < 2),
+    ({ hideIfUniform, sortBy }) => !(hideIfUniform && sortBy && new Set(items?.map(sortBy)).size < 2),
   );
+  const firstLine = useFirstLine(shown) ?? shown;
+  const linesBelow = shown.length - firstLine.length;
+  const lineHeight = dense ? 34 : 44;
+  const height = lineHeight + linesBelow * LOWER_LINE;
+  const widths = firstLine.map(({ width }) => (width ? `minmax(0, ${width}px)` : "minmax(0, 1fr)"));
   const count = items?.length ?? 0;
   const [first, end] = useRenderedRows(body, count, height);
   useEffect(() => {
@@ -72,7 +77,12 @@ export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty, 
           {common.sortedInPart(count)}
         </Text>
       )}
-      <Paper withBorder className="data-table">
+      <Paper
+        withBorder
+        className="data-table"
+        mod={{ stacked: linesBelow > 0 }}
+        style={{ "--columns": widths.join(" "), "--first-line": `${lineHeight}px`, "--lower-line": `${LOWER_LINE}px` }}
+      >
         <Table
           layout="fixed"
           verticalSpacing={0}
@@ -83,10 +93,10 @@ export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty, 
         >
           <Table.Thead>
             <Table.Tr>
-              {shown.map((column) => (
+              {firstLine.map((column) => (
                 <Heading
                   key={column.title}
-                  column={column}
+                  column={linesBelow ? { ...column, width: undefined } : column}
                   descending={order?.title === column.title ? order.descending : undefined}
                   onSort={() => toggle(column)}
                 />
@@ -98,21 +108,26 @@ export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty, 
             {items?.slice(first, end).map((row, index) => (
               <Table.Tr
                 key={rowKey(row)}
-                h={height}
+                h={linesBelow ? undefined : height}
+                mih={count > ALWAYS_RENDERED ? height : undefined}
                 aria-rowindex={first + index + 2}
                 mod={{ selected: isSelected?.(row) }}
               >
-                {shown.map(({ title, cell, alignRight }) => (
-                  <Table.Td key={title} className={alignRight ? "numeric" : undefined}>
-                    {cell(row)}
+                {shown.map((column) => (
+                  <Table.Td
+                    key={column.title}
+                    className={column.alignRight ? "numeric" : undefined}
+                    data-below={firstLine.includes(column) ? undefined : column.title}
+                  >
+                    {column.cell(row)}
                   </Table.Td>
                 ))}
               </Table.Tr>
             ))}
             {!items &&
               [60, 45, 70].map((width) => (
-                <Table.Tr key={width} h={height}>
-                  <Table.Td colSpan={shown.length}>
+                <Table.Tr key={width} h={lineHeight}>
+                  <Table.Td colSpan={firstLine.length}>
                     <Skeleton height={12} width={`${width}%`} />
                   </Table.Td>
                 </Table.Tr>
@@ -150,5 +165,5 @@ function Heading<T>({ column, descending, onSort }: { column: Column<T>; descend
 }
 
 function Spacer({ height }: { height: number }) {
-  return height > 0 ? <tr style={{ height }} /> : null;
+  return height > 0 ? <tr className="spacer" style={{ height }} /> : null;
 }

@@ -98,7 +98,7 @@ export function FormDialog(props: FormProps) {
             </div>
           )}
           <AsCommand command={command} />
-          <Group justify="flex-end" gap="xs" className="dialog-buttons">
+          <Group justify="flex-end" gap="xs" className="dialog-buttons" mod={{ stoppable: props.stoppable }}>
             <Button variant="default" disabled={held} onClick={onClose}>
               {common.cancel}
             </Button>
@@ -106,6 +106,8 @@ export function FormDialog(props: FormProps) {
               type="submit"
               color={destructive ? "red" : undefined}
               loading={change.isPending}
+              // The second half of a double click must not answer the question of a dialog that has followed.
+              onClick={(event) => event.detail > 1 && event.preventDefault()}
               disabled={disabled || unconfirmed}
             >
               {submit}

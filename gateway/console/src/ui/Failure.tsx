@@ -4,6 +4,7 @@ import { lazy, Suspense, useState } from "react";
 import { useAdmin } from "../api/admin";
 import { BrokenResponse, isRefusal, type Permission } from "../api/http";
 import { sentence } from "../language/format";
+import { Prose } from "./Prose";
 import { common } from "./texts";
 
 const Waiting = lazy(() => import("../security/Waiting"));
@@ -60,7 +61,9 @@ export function Failure({ error, retry }: { error: unknown; retry?: () => unknow
   return (
     <Alert color="red" icon={<CircleAlert />} title={headingOf(error)}>
       <Stack gap="xs" className="wraps">
-        <Text size="sm">{causeOf(error)}</Text>
+        <Text size="sm">
+          <Prose>{causeOf(error)}</Prose>
+        </Text>
         {denied && asked && <Explanation permission={denied} />}
         {refusal?.requestId && (
           <Text size="xs">

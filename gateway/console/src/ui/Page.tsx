@@ -89,9 +89,6 @@ export function Page(props: PageProps) {
   );
 }
 
-/** On a narrow screen, the tabs scroll sideways. */
-const reveal = (tab: HTMLElement | null) => void tab?.parentElement?.scrollTo(tab.offsetLeft - 80, 0);
-
 function Tabs({
   label,
   tabs,
@@ -109,7 +106,7 @@ function Tabs({
       {tabs.map(({ title, to }) => {
         const active = to.split("?")[0] === (current ?? pathname);
         return (
-          <Link key={to} to={to} aria-current={active ? "page" : undefined} ref={active ? reveal : undefined}>
+          <Link key={to} to={to} aria-current={active ? "page" : undefined}>
             {title}
           </Link>
         );

@@ -1,50 +1,58 @@
-import { TextInput, type TextInputProps } from "@mantine/core";
-import { useState } from "react";
-import { exactSize, parseCount, parseSize } from "../language/amounts";
+import { exactSize, parseBandwidth, parseCount, parseSize } from "../language/amounts";
+import { locale } from "../language/catalogue";
+import { durationInWords, parseDuration } from "../language/durations";
+import { bytes, count } from "../language/format";
+import { type FieldProps, type Notation, ReadingInput } from "./ReadingInput";
 import { common } from "./texts";
 
-interface Props extends Omit<TextInputProps, "value" | "onChange"> {
-  /** Undefined while the field is empty. */
-  value: number | undefined;
-  onChange: (value: number | undefined) => void;
-}
+type Props = FieldProps<number | undefined>;
 
-interface Notation {
-  /** Returns NaN for a text that it does not understand. */
-  read: (text: string) => number;
-  write: (value: number) => string;
-  remedy: string;
-}
+/** Adapts a reader that returns NaN for a wrong text. */
+export const reading = (parse: (text: string) => number) => (text: string) => {
+  const amount = parse(text.trim());
+  return Number.isNaN(amount) ? undefined : amount;
+};
 
-/** Keeps every typed character. A text that it cannot read leaves the value as it is, and keeps the form from being sent. */
-function AmountInput({ value, onChange, read, write, remedy, ...rest }: Props & Notation) {
-  const [typed, setTyped] = useState<{ text: string; value: number; wrong: boolean }>();
-  // Some forms store an empty field as 0, and the value may also change elsewhere.
-  const current = typed?.value === (value ?? 0) ? typed : undefined;
-  const error = current?.wrong ? remedy : "";
-  const type = (text: string) => {
-    const amount = text.trim() === "" ? undefined : read(text.trim());
-    const wrong = amount !== undefined && !Number.isSafeInteger(amount);
-    setTyped({ text, value: (wrong ? value : amount) ?? 0, wrong });
-    if (!wrong) onChange(amount);
-  };
-  return (
-    <TextInput
-      {...rest}
-      ref={(input) => input?.setCustomValidity(error)}
-      error={error}
-      value={current?.text ?? (value === undefined ? "" : write(value))}
-      onChange={(event) => type(event.target.value)}
-    />
-  );
-}
+export const COUNT: Notation<number> = {
+  kind: "count",
+  read: reading((text) => parseCount(text, locale)),
+  write: String,
+  explain: (value) => count(value),
+  remedy: common.notWhole,
+};
+
+export const SIZE: Notation<number> = {
+  kind: "size",
+  read: reading(parseSize),
+  write: exactSize,
+  explain: (value) => `${common.exactBytes(value)}${value < 1024 ? "" : ` (${bytes(value)})`}`,
+  remedy: common.notSize,
+};
+
+export const BANDWIDTH: Notation<number> = {
+  kind: "bandwidth",
+  read: reading(parseBandwidth),
+  write: (value) => `${exactSize(value)}/s`,
+  explain: (value) => `${common.exactBytes(value)}/s (${bytes(value)}/s)`,
+  remedy: common.notBandwidth,
+};
+
+export const DURATION: Notation<number> = {
+  kind: "duration",
+  read: reading((text) => parseDuration(text, locale)),
+  write: (seconds) => durationInWords(seconds, locale),
+  explain: (seconds) => durationInWords(seconds, locale),
+  remedy: common.notDuration,
+};
 
 /** A whole number. */
-export function CountInput(props: Props) {
-  return <AmountInput {...props} inputMode="numeric" read={parseCount} write={String} remedy={common.notWhole} />;
-}
+export const CountInput = (props: Props) => <ReadingInput inputMode="numeric" {...props} notation={COUNT} />;
 
 /** A number of bytes, which is typed with a unit. */
-export function SizeInput(props: Props) {
-  return <AmountInput {...props} read={parseSize} write={exactSize} remedy={common.notSize} />;
-}
+export const SizeInput = (props: Props) => <ReadingInput {...props} notation={SIZE} />;
+
+/** A number of bytes a second. */
+export const BandwidthInput = (props: Props) => <ReadingInput {...props} notation={BANDWIDTH} />;
+
+/** A number of seconds, which is typed with a unit. `durationArgument` writes it for the server. */
+export const DurationInput = (props: Props) => <ReadingInput {...props} notation={DURATION} />;

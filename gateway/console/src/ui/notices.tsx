@@ -3,6 +3,7 @@ import { notifications } from "@mantine/notifications";
 import { Check } from "lucide-react";
 import { queries } from "../api/queries";
 import { Failure } from "./Failure";
+import { Prose } from "./Prose";
 import { common } from "./texts";
 
 const closeButtonProps = { "aria-label": common.close };
@@ -30,7 +31,9 @@ export function showDone(text: string, undo?: () => Promise<unknown>) {
     closeButtonProps,
     message: (
       <Group justify="space-between" gap="xs" wrap="nowrap" className="wraps" c="bright">
-        {text}
+        <span>
+          <Prose>{text}</Prose>
+        </span>
         {undo && (
           <Button size="compact-sm" variant="default" flex="none" onClick={() => revert(undo)}>
             {common.undo}
@@ -41,13 +44,27 @@ export function showDone(text: string, undo?: () => Promise<unknown>) {
   });
 }
 
-/** Makes a change that needs no form, reports its outcome and refreshes the page's data. */
-export async function act(change: () => Promise<unknown>, done?: string, undo?: () => Promise<unknown>) {
+/** The controls whose change is under way. */
+const busy = new WeakSet<Element>();
+
+/** The message for a success. A function words it from the server's answer. */
+type Done<T> = string | ((outcome: T) => string);
+
+/**
+ * Makes a change that needs no form, reports its outcome and refreshes the page's data.
+ * It ignores the second half of a double click, and further clicks on the same control until the change has ended.
+ */
+export async function act<T>(change: () => Promise<T>, done?: Done<T>, undo?: () => Promise<unknown>) {
+  const click = window.event instanceof MouseEvent ? window.event : undefined;
+  const control = click?.target instanceof Element ? click.target.closest("button, input") : null;
+  if ((click?.detail ?? 0) > 1 || (control && busy.has(control))) return;
+  if (control) busy.add(control);
   try {
-    await change();
-    if (done) showDone(done, undo);
+    const outcome = await change();
+    if (done) showDone(typeof done === "string" ? done : done(outcome), undo);
   } catch (error) {
     showFailure(error);
   }
+  if (control) busy.delete(control);
   await queries.invalidateQueries();
 }

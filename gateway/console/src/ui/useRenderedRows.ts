@@ -1,7 +1,7 @@
 import { useWindowEvent } from "@mantine/hooks";
 import { type RefObject, useLayoutEffect, useState } from "react";
 
-const ALWAYS_RENDERED = 100;
+export const ALWAYS_RENDERED = 100;
 const MARGIN = 20;
 
 /** The range of rows near the viewport. Equal heights need no library, which would add 13 KB to the first page. */

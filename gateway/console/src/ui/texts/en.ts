@@ -1,4 +1,4 @@
-import { count } from "../../language/format";
+import { count, plural } from "../../language/format";
 
 export const en = {
   cancel: "Cancel",
@@ -48,6 +48,16 @@ export const en = {
   notAddressable: (name: string) => `A browser cannot address the name “${name}”. Use the command line for it.`,
   requestId: "Request id",
   tryAgain: "Try again",
+  notDuration: "Enter a duration with its unit, such as 30 min or 7 days.",
+  notBandwidth: "Enter at least 1 KiB a second, with a unit such as MB/s or Mbit/s.",
+  notMoment: "Enter a time such as 2027-01-31 14:30.",
+  notDay: "Enter a day such as 2027-01-31.",
+  momentForm: "YYYY-MM-DD hh:mm",
+  dayForm: "YYYY-MM-DD",
+  calendar: "Calendar",
+  exactBytes: (bytes: number) => plural(bytes, "byte", "bytes"),
+  readAs: (text: string) => `Read as “${text}”`,
+  otherBucket: (bucket: string) => `Enter a path in the bucket “${bucket}”.`,
   notWhole: "Enter a whole number.",
   notSize: "Enter a size with its unit, such as 10 MB.",
   withheld: "You may not see this.",
