@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Goes through the menu, the tabs and the first row of each list, and presses each button and each item of a menu. */
 final class Tour {
@@ -90,7 +91,8 @@ final class Tour {
             page.waitForCondition(() -> page.locator("[role=menu]").count() == 0);
             items.forEach(each -> press(address, name, each));
         } catch (PlaywrightException e) {
-            checks.fault(place, String.valueOf(e.getMessage()).replaceAll("(?s)stack=.*Call log", ""));
+            String step = Stream.of(e.getStackTrace()).map(String::valueOf).filter(frame -> frame.startsWith("io.coffer")).limit(2).toList().toString();
+            checks.fault(place, String.valueOf(e.getMessage()).replaceAll("(?s)stack=.*Call log", "") + " at " + step);
             checks.dropChanges();
             page.reload();
             open(address);

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.deploy.cli.admin.client.HostDefaults;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.net.Socket;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -478,6 +481,23 @@ final class AdminCommandTest extends AdminCommandFixture {
 
         Files.copy(keys.resolve("host"), keys.resolve("root"));
         assertThat(run("whoami")).isZero();
+    }
+
+    @Test
+    void anAddressWithTlsForAPortWithoutItIsExplained() throws IOException {
+        try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread.ofVirtual().start(() -> {
+                try (Socket client = plain.accept()) {
+                    client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                    client.getInputStream().transferTo(OutputStream.nullOutputStream());
+                } catch (IOException _) {
+                    // The command has hung up.
+                }
+            });
+            environment.put("COFFER_ADMIN", "https://127.0.0.1:" + plain.getLocalPort());
+            assertThat(run("status")).isEqualTo(1);
+            assertThat(err.toString()).contains("the address is http://").doesNotContain("--ca");
+        }
     }
 
     @Test

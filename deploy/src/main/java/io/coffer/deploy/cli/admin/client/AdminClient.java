@@ -1,8 +1,10 @@
 package io.coffer.deploy.cli.admin.client;
 
+import com.google.common.base.Throwables;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.observe.StandardStreams;
+import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +14,7 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -278,7 +281,11 @@ public final class AdminClient implements AutoCloseable {
         } catch (InterruptedIOException e) {
             throw unreachable("interrupted");
         } catch (SSLException e) {
-            throw unreachable(e.getMessage() + " (--ca FILE names the certificate to trust)");
+            throw unreachable(
+                    Throwables.getCausalChain(e).stream().anyMatch(CertificateException.class::isInstance)
+                            ? "its certificate is not trusted (%s). Name the store's authority with --ca FILE, and use a host name of the certificate"
+                                    .formatted(Failures.reason(e))
+                            : Failures.reason(e) + " (if it has no TLS, the address is http://…)");
         } catch (IOException e) {
             // A server that speaks TLS alone hangs up on anything else.
             throw unreachable(e.getMessage()

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.metadata;
 
+import com.google.common.collect.Comparators;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobException;
@@ -26,7 +27,9 @@ public final class GroupRounds implements Step {
 
     private String problem = "";
     private boolean hasFailed;
-    private boolean expectsMore;
+
+    /** The pause after this round. It doubles with each round for which no more work is expected. */
+    private volatile Duration pause = BETWEEN_ROUNDS;
 
     /** The groups that may have work; none to skip the round. */
     @FunctionalInterface
@@ -50,7 +53,7 @@ public final class GroupRounds implements Step {
         hasFailed = false;
         if (round.isEmpty()) {
             problem = "";
-            expectsMore = false;
+            pause = Comparators.min(pause.multipliedBy(2), BETWEEN_ROUNDS);
             List<GroupId> all = groups.get();
             // A skipped round must not make the rotation forget the busy groups.
             if (!all.isEmpty()) {
@@ -85,13 +88,13 @@ public final class GroupRounds implements Step {
         round.add(step);
     }
 
-    /** Lets the next round follow soon, because work is joining the queues. */
+    /** Lets the next round follow soon, because work is joining the queues. Any thread may call it. */
     public void expectMore() {
-        expectsMore = true;
+        pause = WHILE_BUSY;
     }
 
     Duration pause() {
-        return !problem.isEmpty() ? AFTER_FAILURE : expectsMore ? WHILE_BUSY : BETWEEN_ROUNDS;
+        return problem.isEmpty() ? pause : AFTER_FAILURE;
     }
 
     public void fail(Exception cause) {

@@ -26,8 +26,8 @@ public final class DataKeys {
     }
 
     /**
-     * Whether a run is encrypted under a data key that no copy of a host from before a renewal of the secrets reveals. Derived keys are never
-     * replaced by a renewal, so they do not count.
+     * Whether a run is encrypted under a data key that no copy of a host from before a renewal of the secrets reveals. A renewal replaces neither derived
+     * keys nor those of customers, so they do not count.
      */
     public boolean isSecret(Seal seal) throws RequestException {
         if (seal.isNone() || seal.isDerived() || seal.hasExposedKey()) {
@@ -35,7 +35,7 @@ public final class DataKeys {
         }
         try {
             DataSeal.Wrapper wrapper = DataSeal.of(seal).wrapper();
-            return !wrapping.find(wrapper).isRenewedSince(wrapper);
+            return !wrapper.isCustomer() && !wrapping.find(wrapper).isRenewedSince(wrapper);
         } catch (GeneralSecurityException e) {
             return false; // The read reports that.
         }

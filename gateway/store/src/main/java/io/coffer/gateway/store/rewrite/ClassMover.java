@@ -91,7 +91,10 @@ public final class ClassMover implements Step {
         }
         Pace pace = new Pace(metadata::routedCalls, Ticker.SYSTEM);
         Signal uploading = new Signal();
-        Signal.Listening _ = rewrites.tiers.classes().assignments().listen(uploading::raise);
+        Signal.Listening _ = rewrites.tiers.classes().assignments().listen(() -> {
+rounds.expectMore();
+uploading.raise();
+});
         // A move to a remote mostly waits. Only a move to the cluster's own disks competes with the clients.
         return rounds.job(JobKind.TIER_MOVES, this)
                 .wokenBy(uploading)
@@ -102,11 +105,7 @@ public final class ClassMover implements Step {
     @Override
     public Progress run() throws Exception {
         hasWrittenDisks = false;
-        Progress progress = rounds.run();
-        if (!isForLocks && rewrites.tiers.classes().assignments().calm().isZero()) {
-            rounds.expectMore();
-        }
-        return progress;
+        return rounds.run();
     }
 
     private void list(GroupId group, @Nullable Revisit after) throws RefusedException, RequestException {

@@ -59,6 +59,11 @@ final class SealingSource implements TierObject.Source {
         }
     }
 
+    @Override
+    public boolean needsSecondPass() {
+        return true;
+    }
+
     private void beginPass() throws RequestException {
         if (plainPosition > 0) {
             sealing = rewriter.sealing(slice);

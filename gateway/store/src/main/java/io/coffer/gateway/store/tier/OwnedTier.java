@@ -105,7 +105,7 @@ public final class OwnedTier {
 
     /** The digest must precede the bytes, so a long object is read twice. A short one is kept in memory. */
     private static Supplier<InputStream> encoded(TierObject object, TierObject.Source source) throws ChunkException {
-        if (object.length() > KEPT_BYTES) {
+        if (object.length() > KEPT_BYTES || source.needsSecondPass()) {
             return () -> object.encode(source);
         }
         try (InputStream stream = object.encode(source)) {

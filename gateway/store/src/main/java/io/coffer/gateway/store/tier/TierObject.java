@@ -28,6 +28,11 @@ public record TierObject(ExtentId extent, long length) {
     public interface Source {
         /** Fills the buffer, which has at most the size of a pooled one. */
         void read(long position, ByteBuffer target) throws ChunkException, RequestException;
+
+        /** Whether the bytes are verified only from their second reading on, so that those of the first must not be stored. */
+        default boolean needsSecondPass() {
+            return false;
+        }
     }
 
     public static TierObject of(ExtentSlice slice) {

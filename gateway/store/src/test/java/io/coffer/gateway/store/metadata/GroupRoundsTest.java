@@ -35,7 +35,7 @@ final class GroupRoundsTest {
     }
 
     @Test
-    void onlyARoundThatExpectsMoreWorkIsSoonFollowedByTheNext() throws Exception {
+    void thePauseIsShortWhileMoreWorkIsExpectedAndThenGrows() throws Exception {
         ofFirstGroup = Refusal.WRONG_PARTITION;
         round();
         Duration idle = rounds.pause();
@@ -45,7 +45,12 @@ final class GroupRoundsTest {
         round();
         assertThat(rounds.pause()).isLessThan(idle);
 
+        Duration busy = rounds.pause();
         round();
+        assertThat(rounds.pause()).isEqualTo(busy.multipliedBy(2));
+        for (int i = 0; i < 4; i++) {
+            round();
+        }
         assertThat(rounds.pause()).isEqualTo(idle);
     }
 

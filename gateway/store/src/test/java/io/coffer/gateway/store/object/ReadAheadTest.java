@@ -24,11 +24,14 @@ import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.object.MemoryChunkStore.Fault;
 import io.coffer.gateway.store.payload.DataKey;
 import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.WrappingKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.UUID;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,6 +70,7 @@ class ReadAheadTest extends ObjectDataFixture {
     private byte[] content = {};
     private List<ExtentSlice> slices = List.of();
     private boolean encrypted;
+    private WrappingKey wrappingKey = KEY;
     private boolean compressed;
 
     @AfterEach
@@ -108,7 +112,7 @@ class ReadAheadTest extends ObjectDataFixture {
             content[i] &= 0x1F;
         }
         try (StoredBody stored = uploads.write(
-                bucket(), "k", body(content, 70_001), piece -> {}, encrypted ? sealer() : null, compressed)) {
+                bucket(), "k", body(content, 70_001), piece -> {}, encrypted ? wrappingKey.sealer(new SecureRandom(), null) : null, compressed)) {
             slices = stored.commit(() -> ((Payload.Extents) stored.payload()).slices());
         }
     }
@@ -370,10 +374,15 @@ class ReadAheadTest extends ObjectDataFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"true,false,false,true", "false,false,false,false", "true,true,false,false", "true,false,true,false"})
+    @CsvSource({"own,false,true", "none,false,false", "own,true,false", "renewed,false,false", "customer,false,false"})
     void onlyAnExtentThatIsWhollyUnderASecretKeyMayTravelWithoutTls(
-            boolean sealed, boolean packed, boolean renewed, boolean isCiphertext) throws Exception {
+            String key, boolean packed, boolean isCiphertext) throws Exception {
+        boolean sealed = !key.equals("none");
+        boolean renewed = key.equals("renewed");
         encrypted = sealed;
+        if (!key.equals("customer")) {
+            wrappingKey = new WrappingKey(new DataSeal.Wrapper(new UUID(1, 1), 1), new byte[DataKey.BYTES], "");
+        }
         given("replica-3", 3 * PIECE, 4 * PIECE);
         members.forEach(member -> store.sendRuns.add(member.disk()));
         ExtentSlice own = slices.getFirst();

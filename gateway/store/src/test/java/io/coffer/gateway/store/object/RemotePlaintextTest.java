@@ -109,10 +109,12 @@ class RemotePlaintextTest extends PlaintextFixture {
         byte[] bytes = put(bucket, "k", length);
         group.upgraded();
         int chunks = store.chunks();
+        store.bytesRead.reset();
 
         transition("k", cold);
         finish(mover);
 
+        assertThat(store.bytesRead.sum()).as("a second pass verifies the encryption").isGreaterThanOrEqualTo(2L * length);
         assertThat(volumes(head("k"))).containsExactly(cold.id());
         assertThat(store.chunks()).as("it needs no space on the drives").isEqualTo(chunks);
         assertNoRemotePlaintext(bytes);
