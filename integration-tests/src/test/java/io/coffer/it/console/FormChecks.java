@@ -4,6 +4,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.TimeoutError;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +41,7 @@ final class FormChecks {
 
     private static final String DOUBLE_CLICK = "button => { button.focus(); button.click(); button.click(); }";
     private static final String FAILURE = "[role=alert]:has-text('cannot be reached')";
-    private static final String SUCCESS = ".mantine-Notification-root[role=status]";
+    private static final String SUCCESS = ".mantine-Notification-root[role=status]:has(.lucide-check)";
     private static final String BEYOND_THE_EDGE = """
             root => [...root.querySelectorAll('td, button, input, select, .tabs a')]
               .filter(each => each.checkVisibility({visibilityProperty: true}) && !each.closest('.mantine-TableScrollContainer-scrollContainer'))
@@ -239,10 +240,14 @@ final class FormChecks {
                 .map(request -> request.method() + " " + request.url() + " " + request.postData())
                 .toList();
         require(Set.copyOf(calls).size() == calls.size(), place, "sent twice: " + calls);
-        page.waitForCondition(() -> {
-            dropChanges();
-            return count(FAILURE) > 0;
-        });
+        try {
+            page.waitForCondition(() -> {
+                dropChanges();
+                return count(FAILURE) > 0;
+            });
+        } catch (TimeoutError _) {
+            fault(place, "no failure is shown for " + calls);
+        }
         require(count(SUCCESS) == 0, place, "a failed change is reported as a success");
         settle();
         dropChanges();
