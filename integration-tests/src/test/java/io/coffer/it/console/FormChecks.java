@@ -37,7 +37,7 @@ final class FormChecks {
             "names", new Sample("root; acme", "root, acme", "", "root"));
 
     /** The calls that are no GET, and still only read. */
-    private static final Pattern READING = Pattern.compile("/v1/(explain|policies/check|\\w+/plan)$|dryRun=true");
+    private static final Pattern READING = Pattern.compile("/v1/(session/renew|explain|policies/check|\\w+/plan)$|dryRun=true");
 
     private static final String DOUBLE_CLICK = "button => { button.focus(); button.click(); button.click(); }";
     private static final String FAILURE = "[role=alert]:has-text('cannot be reached')";
