@@ -7,6 +7,8 @@ import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.api.admin.AdminService;
 import io.coffer.gateway.api.minio.BodyKey;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.PooledClient;
 import io.coffer.gateway.core.outbound.Trust;
@@ -120,9 +122,16 @@ public final class StoreClient implements AutoCloseable {
         }
     }
 
-    /** @param code the error code; empty for a success */
+    /**
+     * @param code the error code; empty for a success
+     * @param revision that of a document of S3; empty if the store names none
+     */
     @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
-    public record Answer(int status, byte[] body, String code, String message) {
+    public record Answer(int status, byte[] body, String code, String message, String revision) {
+        Answer(int status, byte[] body, String code, String message) {
+            this(status, body, code, message, "");
+        }
+
         public boolean isOk() {
             return status / 100 == 2;
         }
@@ -145,12 +154,18 @@ public final class StoreClient implements AutoCloseable {
 
     /** @param subresource empty for the bucket itself */
     public Answer bucket(String method, String bucket, String subresource, byte[] body) throws IOException {
+        return bucket(method, bucket, subresource, body, "");
+    }
+
+    /** @param revision that of the document which the call replaces; empty for any */
+    public Answer bucket(String method, String bucket, String subresource, byte[] body, String revision)
+            throws IOException {
         return send(
                 Protocol.S3,
                 method,
                 '/' + bucket,
                 subresource.isEmpty() ? Map.of() : Map.of(subresource, ""),
-                Map.of(),
+                expecting(revision),
                 body);
     }
 
@@ -166,17 +181,33 @@ public final class StoreClient implements AutoCloseable {
      */
     public Answer api(String method, String path, Map<String, String> query, Map<String, ?> document)
             throws IOException {
+        return api(method, path, query, document, "");
+    }
+
+    /** @param revision that of the document which the call replaces; empty for any */
+    public Answer api(String method, String path, Map<String, String> query, Map<String, ?> document, String revision)
+            throws IOException {
         byte[] body = document.isEmpty() ? new byte[0] : JSON.writeValueAsBytes(document);
-        return send(Protocol.API, method, "/v1/" + path, query, Map.of(), body);
+        return send(Protocol.API, method, "/v1/" + path, query, expecting(revision), body);
+    }
+
+    private static Map<String, String> expecting(String revision) {
+        return revision.isEmpty() ? Map.of() : Map.of(ExpectedRevision.HEADER, revision);
     }
 
     /** Calls a route of the admin API, and leaves the response and every failure of {@link PooledClient#send} to the caller. */
     public <T> HttpResponse<T> api(
-            String method, String path, Map<String, ?> query, byte[] body, HttpResponse.BodyHandler<T> handler)
+            String method,
+            String path,
+            Map<String, ?> query,
+            byte[] body,
+            String revision,
+            HttpResponse.BodyHandler<T> handler)
             throws IOException {
         followSession();
-        return http.send(
-                signed(Protocol.API, method, "/v1/" + path, query, new Headers.Builder(), body), handler, timeout);
+        Headers.Builder headers = new Headers.Builder();
+        expecting(revision).forEach(headers::add);
+        return http.send(signed(Protocol.API, method, "/v1/" + path, query, headers, body), handler, timeout);
     }
 
     /** Asks the admin API for the owner of the key. A refusal of the key is an answer here. */
@@ -341,7 +372,8 @@ public final class StoreClient implements AutoCloseable {
         byte[] body = response.body();
         int status = response.statusCode();
         if (status / 100 == 2 || body.length == 0) {
-            return new Answer(status, body, "", "");
+            String revision = response.headers().firstValue(Revisions.HEADER).orElse("");
+            return new Answer(status, body, "", "", revision);
         }
         if (new String(body, StandardCharsets.UTF_8).startsWith("{")) {
             JsonNode error = json(body);

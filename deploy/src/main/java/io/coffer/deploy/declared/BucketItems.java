@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.client.XmlDocuments;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,12 +22,29 @@ import tools.jackson.databind.node.MissingNode;
 /** The items of one bucket. */
 final class BucketItems {
     private static final int NOT_FOUND = 404;
+    private static final int MAX_EDITS = 5;
 
     private final Items items;
     private final String account;
     private final DeclaredBucket declared;
     private final String name;
     private final Item bucket;
+
+    /**
+     * A document of the bucket as it was read.
+     *
+     * @param revision empty if a write may replace any
+     */
+    private record Stored(String subresource, Optional<byte[]> bytes, String revision) {
+        /** A document with a control character cannot be parsed. If it counted as missing, its entries would be lost. */
+        Optional<Element> xml() throws IOException {
+            Optional<Element> document = bytes.flatMap(XmlDocuments::parse);
+            if (bytes.isPresent() && document.isEmpty()) {
+                throw new IOException("the present " + subresource + " document is not well-formed XML");
+            }
+            return document;
+        }
+    }
 
     BucketItems(Items items, String account, DeclaredBucket declared) {
         this.items = items;
@@ -122,7 +141,8 @@ final class BucketItems {
 
     private void addVersioning(boolean enabled) {
         items.add(bucket.part("versioning", String.valueOf(enabled), store -> {
-            String present = stored(store, "versioning")
+            Stored stored = stored(store, "versioning");
+            String present = stored.xml()
                     .map(document -> XmlDocuments.text(document, "Status"))
                     .orElse("");
             return present.equals("Enabled") == enabled
@@ -132,7 +152,7 @@ final class BucketItems {
                             enabled ? "Enabled" : "Suspended",
                             () -> put(
                                     store,
-                                    "versioning",
+                                    stored,
                                     DeclaredBucket.versioningXml(enabled).getBytes(UTF_8)));
         }));
     }
@@ -145,14 +165,14 @@ final class BucketItems {
     private void addDocument(String subresource, String xml, boolean isComplete) {
         List<String> wanted = values(parse(xml));
         items.add(bucket.part(subresource, xml, store -> {
-            List<String> present =
-                    stored(store, subresource).map(BucketItems::values).orElse(List.of());
+            Stored stored = stored(store, subresource);
+            List<String> present = stored.xml().map(BucketItems::values).orElse(List.of());
             return (isComplete ? present.equals(wanted) : present.containsAll(wanted))
                     ? Finding.SAME
                     : Finding.set(
                             String.join(", ", present),
                             String.join(", ", wanted),
-                            () -> put(store, subresource, xml.getBytes(UTF_8)));
+                            () -> put(store, stored, xml.getBytes(UTF_8)));
         }));
     }
 
@@ -169,63 +189,72 @@ final class BucketItems {
                 .findFirst();
         items.add(bucket.part(setting, xml, store -> {
             List<String> present = stored(store, subresource)
+                    .xml()
                     .flatMap(counterpart)
                     .map(BucketItems::values)
                     .orElse(List.of());
             if (present.equals(values(wanted))) {
                 return Finding.SAME;
             }
-            return Finding.set(String.join(", ", present), String.join(", ", values(wanted)), () -> {
-                // Earlier items of this run have changed the document since the comparison.
-                Element document = readXml(store, subresource)
-                        .filter(found -> !XmlDocuments.all(found, element).isEmpty())
+            Function<Optional<Element>, Element> withEntry = stored -> {
+                Element document = stored.filter(
+                                found -> !XmlDocuments.all(found, element).isEmpty())
                         .orElseGet(() -> parse(xml));
                 Node parent = XmlDocuments.all(document, element).getFirst().getParentNode();
                 Node entry = document.getOwnerDocument().importNode(wanted, true);
                 counterpart
                         .apply(document)
                         .ifPresentOrElse(old -> parent.replaceChild(entry, old), () -> parent.appendChild(entry));
-                put(store, subresource, XmlDocuments.write(document));
-            });
+                return document;
+            };
+            return Finding.set(
+                    String.join(", ", present),
+                    String.join(", ", values(wanted)),
+                    () -> edit(store, subresource, withEntry));
         }));
     }
 
     private void addPolicy(JsonNode policy) {
         items.add(bucket.part("policy", policy.toString(), store -> {
-            Optional<JsonNode> present = (store.exists(bucket) ? read(store, "policy") : Optional.<byte[]>empty())
-                    .map(bytes -> JsonReader.checkedTree(new String(bytes, UTF_8)));
+            Stored stored = stored(store, "policy");
+            Optional<JsonNode> present = stored.bytes().map(bytes -> JsonReader.checkedTree(new String(bytes, UTF_8)));
             return present.equals(Optional.of(policy))
                     ? Finding.SAME
                     : Finding.set(
                             present.map(JsonNode::toString).orElse(""),
                             policy.toString(),
-                            () -> put(store, "policy", policy.toString().getBytes(UTF_8)));
+                            () -> put(store, stored, policy.toString().getBytes(UTF_8)));
         }));
     }
 
-    private Optional<Element> stored(Store store, String subresource) throws IOException {
-        return store.exists(bucket) ? readXml(store, subresource) : Optional.empty();
+    /** A bucket that this run creates gets documents that nobody has seen, so any of them may be replaced. */
+    private Stored stored(Store store, String subresource) throws IOException {
+        return store.exists(bucket) ? read(store, subresource) : new Stored(subresource, Optional.empty(), "");
     }
 
-    /** A document with a control character cannot be parsed. If it counted as missing, its entries would be lost. */
-    private Optional<Element> readXml(Store store, String subresource) throws IOException {
-        Optional<byte[]> bytes = read(store, subresource);
-        Optional<Element> document = bytes.flatMap(XmlDocuments::parse);
-        if (bytes.isPresent() && document.isEmpty()) {
-            throw new IOException("the present " + subresource + " document is not well-formed XML");
-        }
-        return document;
-    }
-
-    private Optional<byte[]> read(Store store, String subresource) throws IOException {
+    private Stored read(Store store, String subresource) throws IOException {
         StoreClient.Answer answer = store.s3(account).bucket("GET", name, subresource, new byte[0]);
         return answer.status() == NOT_FOUND
-                ? Optional.empty()
-                : Optional.of(Store.require(answer).body());
+                ? new Stored(subresource, Optional.empty(), Revisions.NONE)
+                : new Stored(subresource, Optional.of(Store.require(answer).body()), answer.revision());
     }
 
-    private void put(Store store, String subresource, byte[] document) throws IOException {
-        Store.require(store.s3(account).bucket("PUT", name, subresource, document));
+    /** Fails if the stored document is no longer the one that the difference has shown. */
+    private void put(Store store, Stored compared, byte[] document) throws IOException {
+        Store.require(store.s3(account).bucket("PUT", name, compared.subresource(), document, compared.revision()));
+    }
+
+    /** Changes a document as it is stored by then, because earlier items of this run or other people may have changed it since the comparison. */
+    private void edit(Store store, String subresource, Function<Optional<Element>, Element> change) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            Stored stored = read(store, subresource);
+            byte[] document = XmlDocuments.write(change.apply(stored.xml()));
+            StoreClient.Answer answer = store.s3(account).bucket("PUT", name, subresource, document, stored.revision());
+            if (attempt == MAX_EDITS || !answer.code().equals(RequestError.PRECONDITION_FAILED.code())) {
+                Store.require(answer);
+                return;
+            }
+        }
     }
 
     /** The values in an element, sorted, such as {@code Days 30}. */

@@ -84,13 +84,18 @@ final class IdentityItems {
         fields.put("document", document);
         Item item = addEntity("policy", "policies", policy.name(), fields);
         items.add(item.part("document", document.toString(), store -> {
-            JsonNode present = store.exists(item) ? store.find(path).path("document") : document;
+            if (!store.exists(item)) {
+                return Finding.SAME;
+            }
+            JsonNode stored = store.find(path);
+            JsonNode present = stored.path("document");
+            String revision = stored.path("revision").asString("");
             return present.equals(document)
                     ? Finding.SAME
                     : Finding.set(
                             present.toString(),
                             document.toString(),
-                            () -> store.send("PUT", path, Map.of("document", document)));
+                            () -> store.replace(path, Map.of("document", document), revision));
         }));
     }
 

@@ -114,6 +114,11 @@ public final class Store implements AutoCloseable {
         require(admin.api(method, path, Map.of(), document));
     }
 
+    /** Replaces a document, unless it has changed since it was read with this revision. */
+    void replace(String path, Map<String, ?> document, String revision) throws IOException {
+        require(admin.api("PUT", path, Map.of(), document, revision));
+    }
+
     StoreClient.Answer post(String path, Map<String, ?> document) throws IOException {
         return admin.api("POST", path, Map.of(), document);
     }

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -120,6 +121,15 @@ public final class BackupJobs {
     /** Replaces the schedule, or ends it. */
     public void schedule(Optional<BackupSchedule> schedule) throws BackupException {
         change(before -> Optional.of(before.scheduling(schedule)));
+    }
+
+    /** Replaces the schedule if the stored one passes a test, and returns whether it has. */
+    public boolean schedule(BackupSchedule schedule, Predicate<Optional<BackupSchedule>> replaces)
+            throws BackupException {
+        return change(before -> replaces.test(before.schedule())
+                        ? Optional.of(before.scheduling(Optional.of(schedule)))
+                        : Optional.empty())
+                .isPresent();
     }
 
     /** @param rule gives the next value, or nothing to leave it as it is */

@@ -262,11 +262,18 @@ final class AttackedBucket {
 
     /** The acknowledgement would also end the alarm about a shortening. */
     private String keepWindow() throws AdminFailure {
-        JsonNode window = client.get("buckets", name, "window");
-        if (window.path("nextLengthFrom").asString("").isEmpty()) {
+        if (client.get("buckets", name, "window")
+                .path("nextLengthFrom")
+                .asString("")
+                .isEmpty()) {
             return "";
         }
-        client.put(Map.of("length", window.path("lengthSeconds").asLong() + "s"), "buckets", name, "window");
+        client.edit(() -> {
+            JsonNode window = client.get("buckets", name, "window");
+            Map<String, String> same =
+                    Map.of("length", window.path("lengthSeconds").asLong() + "s");
+            client.replace(window.path("revision").asString(""), same, "buckets", name, "window");
+        });
         return "The shortening of the recovery window of " + name + " is cancelled.";
     }
 

@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.observe.StandardStreams;
+import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.outbound.Failures;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
@@ -48,6 +49,8 @@ public final class AdminClient implements AutoCloseable {
 
     /** At the top of such an answer, these are a recovery key and a link. */
     private static final List<String> SECRETS_AT_TOP = List.of("key", "url");
+
+    private static final int MAX_EDITS = 5;
 
     private static final byte[] NO_BODY = {};
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -109,6 +112,38 @@ public final class AdminClient implements AutoCloseable {
     /** Sets what is at the path. */
     public void put(Map<String, ?> document, String... path) throws AdminFailure {
         send("PUT", document, path);
+    }
+
+    /**
+     * Sets what is at the path in the place of one revision. Call it within {@link #edit}.
+     *
+     * @param revision empty if the store's release has none
+     */
+    public @Nullable JsonNode replace(String revision, Map<String, ?> document, String... path) throws AdminFailure {
+        return call("PUT", path, Map.of(), JSON.writeValueAsBytes(document), revision);
+    }
+
+    /** Reads a document, and {@linkplain #replace replaces} it with a changed one. */
+    @FunctionalInterface
+    public interface Edit {
+        void run() throws AdminFailure;
+    }
+
+    /** Makes an edit, and makes it again whenever somebody else has changed the document between its read and its write. */
+    public void edit(Edit edit) throws AdminFailure {
+        for (int attempt = 0; attempt < MAX_EDITS; attempt++) {
+            try {
+                edit.run();
+                return;
+            } catch (AdminFailure refusal) {
+                if (!refusal.is(RequestError.PRECONDITION_FAILED)) {
+                    throw refusal;
+                }
+            }
+        }
+        throw new AdminFailure(
+                "nothing was saved, because somebody else keeps changing the same thing: run the command again",
+                RequestError.PRECONDITION_FAILED.code());
     }
 
     /** A call with a body that may answer something; null when it doesn't. */
@@ -173,9 +208,14 @@ public final class AdminClient implements AutoCloseable {
 
     private @Nullable JsonNode call(String method, String[] path, Map<String, ?> query, byte[] body)
             throws AdminFailure {
+        return call(method, path, query, body, "");
+    }
+
+    private @Nullable JsonNode call(String method, String[] path, Map<String, ?> query, byte[] body, String revision)
+            throws AdminFailure {
         return repeating(() -> {
             HttpResponse<byte[]> response =
-                    exchange(method, path, query, body, HttpResponse.BodyHandlers.ofByteArray());
+                    exchange(method, path, query, body, revision, HttpResponse.BodyHandlers.ofByteArray());
             JsonNode answer = answer(response.statusCode(), response.body());
             if (answer != null && !method.equals("GET") && hasSecret(answer)) {
                 StandardStreams.makeOutputPrivate();
@@ -216,7 +256,7 @@ public final class AdminClient implements AutoCloseable {
     public String csv(Map<String, ?> parameters, String... path) throws AdminFailure {
         return repeating(() -> {
             HttpResponse<byte[]> response =
-                    exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofByteArray());
+                    exchange("GET", path, parameters, NO_BODY, "", HttpResponse.BodyHandlers.ofByteArray());
             if (!response.headers().firstValue("Content-Type").orElse("").startsWith("text/csv")) {
                 answer(response.statusCode(), response.body());
                 throw strange("an answer that isn't CSV");
@@ -229,7 +269,7 @@ public final class AdminClient implements AutoCloseable {
     public byte[] bytes(Map<String, ?> parameters, String... path) throws AdminFailure {
         return repeating(() -> {
             HttpResponse<byte[]> response =
-                    exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofByteArray());
+                    exchange("GET", path, parameters, NO_BODY, "", HttpResponse.BodyHandlers.ofByteArray());
             if (response.statusCode() != 200) {
                 answer(response.statusCode(), response.body());
                 throw strange("status " + response.statusCode());
@@ -242,7 +282,7 @@ public final class AdminClient implements AutoCloseable {
     public void download(Map<String, ?> parameters, SavedFile target, String... path) throws AdminFailure {
         var _ = repeating(() -> {
             HttpResponse<InputStream> response =
-                    exchange("GET", path, parameters, NO_BODY, HttpResponse.BodyHandlers.ofInputStream());
+                    exchange("GET", path, parameters, NO_BODY, "", HttpResponse.BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 if (response.statusCode() == 200) {
                     target.save(body);
@@ -270,10 +310,15 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private <T> HttpResponse<T> exchange(
-            String method, String[] path, Map<String, ?> query, byte[] body, HttpResponse.BodyHandler<T> handler)
+            String method,
+            String[] path,
+            Map<String, ?> query,
+            byte[] body,
+            String revision,
+            HttpResponse.BodyHandler<T> handler)
             throws AdminFailure {
         try {
-            return store.api(method, path(path), query, body, handler);
+            return store.api(method, path(path), query, body, revision, handler);
         } catch (ConnectException e) {
             throw unreachable("nothing answers there");
         } catch (HttpTimeoutException e) {

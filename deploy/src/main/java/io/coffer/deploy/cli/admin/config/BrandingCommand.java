@@ -53,13 +53,17 @@ public final class BrandingCommand extends Noun {
             throw misuse("Give --name, --accent or --logo");
         }
         try (AdminClient client = admin.client()) {
-            JsonNode now = client.get(path(tenant));
-            client.put(
-                    Map.of(
-                            "name", name == null ? now.path("name").asString("") : name,
-                            "accent", accent == null ? now.path("accent").asString("") : accent,
-                            "logo", logo == null ? now.path("logo").asString("") : dataUrl(logo)),
-                    path(tenant));
+            String image = logo == null ? null : dataUrl(logo);
+            client.edit(() -> {
+                JsonNode now = client.get(path(tenant));
+                client.replace(
+                        now.path("revision").asString(""),
+                        Map.of(
+                                "name", name == null ? now.path("name").asString("") : name,
+                                "accent", accent == null ? now.path("accent").asString("") : accent,
+                                "logo", image == null ? now.path("logo").asString("") : image),
+                        path(tenant));
+            });
         }
         return 0;
     }

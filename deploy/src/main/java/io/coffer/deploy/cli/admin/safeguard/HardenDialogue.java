@@ -188,14 +188,16 @@ final class HardenDialogue {
         for (List<String> open; !done.containsAll(open = HardenCommand.names(check("recovery-windows"))); ) {
             for (String bucket : open) {
                 // A longer window is listed because of its shortening, which its present length withdraws.
-                long present = client.get("buckets", bucket, "window")
-                        .path("lengthSeconds")
-                        .asLong();
-                client.put(
-                        Map.of("length", Durations.print(Duration.ofSeconds(Math.max(wanted, present)))),
-                        "buckets",
-                        bucket,
-                        "window");
+                client.edit(() -> {
+                    JsonNode window = client.get("buckets", bucket, "window");
+                    long length = Math.max(wanted, window.path("lengthSeconds").asLong());
+                    client.replace(
+                            window.path("revision").asString(""),
+                            Map.of("length", Durations.print(Duration.ofSeconds(length))),
+                            "buckets",
+                            bucket,
+                            "window");
+                });
                 done.add(bucket);
                 admin.progress("Setting windows: " + done.size());
             }

@@ -70,11 +70,14 @@ public final class Table {
         return out.toString();
     }
 
+    /** Revisions are for programs, so they are left out. */
     public static String of(JsonNode document) {
-        int width =
-                document.propertyNames().stream().mapToInt(String::length).max().orElse(0);
+        List<String> names = document.propertyNames().stream()
+                .filter(name -> !name.equals("revision") && !name.endsWith("Revision"))
+                .toList();
+        int width = names.stream().mapToInt(String::length).max().orElse(0);
         StringBuilder out = new StringBuilder();
-        for (String name : document.propertyNames()) {
+        for (String name : names) {
             out.append(name).repeat(' ', width - name.length()).append(GAP).append(text(name, document.path(name)));
             out.append('\n');
         }

@@ -5,6 +5,7 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.gateway.core.header.Revisions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,12 +126,18 @@ public final class PriceCommand extends Noun {
             @Mixin PriceOptions options,
             @Option(names = "--force", description = FORCE) boolean force)
             throws AdminFailure {
-        Map<String, Object> list = options.fields();
-        if (list.isEmpty() && options.policies.isEmpty()) {
+        if (options.fields().isEmpty() && options.policies.isEmpty()) {
             throw misuse("Give at least one price, such as --storage 0.02");
         }
         String month = month(from);
-        NavigableMap<String, JsonNode> lists = listsByMonth();
+        try (AdminClient client = admin.client()) {
+            client.edit(() -> store(client, month, options, force));
+        }
+        return 0;
+    }
+
+    private void store(AdminClient client, String month, PriceOptions options, boolean force) throws AdminFailure {
+        NavigableMap<String, JsonNode> lists = listsByMonth(client);
         Map.Entry<String, JsonNode> applying = lists.floorEntry(month);
         if (applying == null && options.currency.isEmpty()) {
             throw misuse("No price list applies to " + month
@@ -138,17 +145,22 @@ public final class PriceCommand extends Noun {
         }
         JsonNode before = applying == null ? JsonMapper.shared().missingNode() : applying.getValue();
         requireNoReinterpretation(before, options);
+        Map<String, Object> list = options.fields();
         before.forEachEntry(list::putIfAbsent);
         list.remove("from");
+        list.remove("revision");
         list.put("policies", changed(before.path("policies"), options.policies));
         list.put("force", force);
-        send("PUT", list, "prices", month);
+        String revision = lists.containsKey(month) ? before.path("revision").asString("") : Revisions.NONE;
+        JsonNode stored = client.replace(revision, list, "prices", month);
+        if (stored != null) {
+            admin.print(stored);
+        }
         String next = lists.higherKey(month);
         if (next != null && !admin.printsJson()) {
             admin.print("\nThese prices end when the list of " + next + " begins. Change that list with --from " + next
                     + ".");
         }
-        return 0;
     }
 
     /** A kept number would be another price in another currency or unit. */
@@ -179,12 +191,10 @@ public final class PriceCommand extends Noun {
         return !given.isEmpty() && !given.strip().equalsIgnoreCase(before.asString(""));
     }
 
-    private NavigableMap<String, JsonNode> listsByMonth() throws AdminFailure {
+    private static NavigableMap<String, JsonNode> listsByMonth(AdminClient client) throws AdminFailure {
         NavigableMap<String, JsonNode> lists = new TreeMap<>();
-        try (AdminClient client = admin.client()) {
-            client.list(Map.of(), "prices")
-                    .forEach(list -> lists.put(list.path("from").asString(), list));
-        }
+        client.list(Map.of(), "prices")
+                .forEach(list -> lists.put(list.path("from").asString(), list));
         return lists;
     }
 

@@ -12,9 +12,6 @@ public final class WriteConditions {
     public static final String IF_MATCH_SIZE = "x-amz-if-match-size";
     public static final String IF_MATCH_TIME = "x-amz-if-match-last-modified-time";
 
-    /** Makes PutBucketPolicy and DeleteBucketPolicy conditional, for front ends that change a part of the policy. */
-    public static final String IF_POLICY_REVISION = "x-coffer-if-policy-revision";
-
     private static final String IF_MATCH = "If-Match";
     private static final String IF_NONE_MATCH = "If-None-Match";
 

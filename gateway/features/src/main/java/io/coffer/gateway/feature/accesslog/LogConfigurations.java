@@ -9,6 +9,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -67,13 +68,13 @@ public final class LogConfigurations {
     public void put(Bucket bucket, BucketLoggingStatus asked, Request request) throws RequestException {
         ByteBuffer document = targets.accept(bucket, asked, request).toXml();
         deliverBeforeChange(bucket);
-        changes.put(bucket, DocumentKind.LOGGING, document);
+        changes.store(bucket, DocumentKind.LOGGING, document, ExpectedRevision.of(request.headers()));
     }
 
-    public void switchOff(Bucket bucket) throws RequestException {
+    public void switchOff(Bucket bucket, ExpectedRevision expected) throws RequestException {
         if (AccessLog.isOn(bucket)) {
             deliverBeforeChange(bucket);
-            changes.remove(bucket, DocumentKind.LOGGING);
+            changes.store(bucket, DocumentKind.LOGGING, null, expected);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.branding;
 
+import io.coffer.gateway.core.header.Revisions;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -25,6 +26,10 @@ public record Branding(String name, String accent, String logo) {
             throw new IllegalArgumentException("'accent' must be a colour such as #0b7285");
         }
         return new Branding(stripped, accent.toLowerCase(Locale.ROOT), logo.isEmpty() ? "" : Logo.checked(logo));
+    }
+
+    public String revision() {
+        return equals(NONE) ? Revisions.NONE : Revisions.of(encode());
     }
 
     /** Takes each empty part from another branding. */

@@ -9,6 +9,8 @@ import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.access.identity.Tenants;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -45,8 +47,8 @@ public final class StoredBranding implements Brandings {
         return read(ValueNames.BRANDING);
     }
 
-    public void set(Branding branding) throws RefusedException, RequestException {
-        write(ValueNames.BRANDING, branding);
+    public void set(Branding branding, ExpectedRevision expected) throws RefusedException, RequestException {
+        write(ValueNames.BRANDING, branding, expected);
     }
 
     /** Only the parts that the tenant has set. */
@@ -54,11 +56,12 @@ public final class StoredBranding implements Brandings {
         return value(ValueNames.TENANT_BRANDING + tenant.name()).read().value();
     }
 
-    public void set(Tenant tenant, Branding branding) throws RefusedException, RequestException {
-        write(ValueNames.TENANT_BRANDING + tenant.name(), branding);
+    public void set(Tenant tenant, Branding branding, ExpectedRevision expected)
+            throws RefusedException, RequestException {
+        write(ValueNames.TENANT_BRANDING + tenant.name(), branding, expected);
         if (tenants.find(tenant.name()).isEmpty()) {
             // It was deleted just before the write.
-            write(ValueNames.TENANT_BRANDING + tenant.name(), Branding.NONE);
+            write(ValueNames.TENANT_BRANDING + tenant.name(), Branding.NONE, ExpectedRevision.ANY);
         }
     }
 
@@ -72,8 +75,10 @@ public final class StoredBranding implements Brandings {
      * @param names in the form in which browsers send them
      * @throws HostsRefused if another tenant has one of them, or if there are too many
      */
-    public void setHosts(Tenant tenant, Set<String> names) throws HostsRefused, RefusedException, RequestException {
+    public void setHosts(Tenant tenant, Set<String> names, ExpectedRevision expected)
+            throws HostsRefused, RefusedException, RequestException {
         hosts.update(now -> {
+            expected.require(Revisions.of(now.of(tenant.name())));
             for (String name : names) {
                 String holder = now.tenants().getOrDefault(name, tenant.name());
                 if (!holder.equals(tenant.name())) {
@@ -140,9 +145,16 @@ public final class StoredBranding implements Brandings {
         return recent.get(name, () -> value(name).read().value());
     }
 
-    private void write(String name, Branding branding) throws RefusedException, RequestException {
-        value(name).update(_ -> branding);
-        recent.forget(name);
+    private void write(String name, Branding branding, ExpectedRevision expected)
+            throws RefusedException, RequestException {
+        try {
+            value(name).update(stored -> {
+                expected.require(stored.revision());
+                return branding;
+            });
+        } finally {
+            recent.forget(name);
+        }
     }
 
     private NamedValue<Branding, RequestException> value(String name) {

@@ -6,6 +6,8 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.xml.NotificationConfiguration;
 import io.coffer.gateway.feature.event.sender.EventTarget;
@@ -25,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
 /** Reads and changes the notification configurations of buckets, which are stored as subscriptions to their change logs. Thread-safe. */
 public final class Notifications {
@@ -55,7 +56,11 @@ public final class Notifications {
     /** A configuration is in effect when it is returned. */
     public NotificationConfiguration of(Bucket bucket) throws RequestException {
         buckets.settle(bucket);
-        return new NotificationConfiguration(subscriptions(bucket).stream()
+        return configurationIn(subscriptions(bucket));
+    }
+
+    private static NotificationConfiguration configurationIn(List<Subscription> subscriptions) {
+        return new NotificationConfiguration(subscriptions.stream()
                 .filter(Notifications::isOfEvents)
                 .flatMap(subscription -> EventRules.decode(subscription.definition()).rules().stream())
                 .sorted(Comparator.comparingInt(EventRules.Placed::place))
@@ -74,6 +79,7 @@ public final class Notifications {
     /**
      * Every change after this call is logged for the configuration's targets. The waiting events of a target that it no longer names are dropped.
      *
+     * @param configuration its rules have ids
      * @param validate whether each added target must acknowledge a test event first
      */
     public void put(Bucket bucket, NotificationConfiguration configuration, Request request, boolean validate)
@@ -102,8 +108,11 @@ public final class Notifications {
                             .storedWith(request.identity().rights())
                             .encode()));
         }
-        new Subscriptions(buckets, documents)
-                .change(bucket, before -> Subscriptions.replace(before, Notifications::isOfEvents, wanted));
+        new Subscriptions(buckets, documents).change(bucket, before -> {
+            ExpectedRevision.of(request.headers())
+                    .require(Revisions.of(configurationIn(before).toXml()));
+            return Subscriptions.replace(before, Notifications::isOfEvents, wanted);
+        });
         changed.run();
     }
 
@@ -113,9 +122,7 @@ public final class Notifications {
         Map<EventTarget, List<EventRules.Placed>> byTarget = new LinkedHashMap<>();
         List<NotificationConfiguration.Rule> stored = of(bucket).rules();
         Set<String> ids = new HashSet<>();
-        for (NotificationConfiguration.Rule given : configuration.rules()) {
-            NotificationConfiguration.Rule rule =
-                    given.id().isEmpty() ? given.withId(UUID.randomUUID().toString()) : given;
+        for (NotificationConfiguration.Rule rule : configuration.rules()) {
             requireSent(rule, stored);
             if (!ids.add(rule.id())) {
                 throw RequestException.invalidArgument("Two notification rules have the same id.", "Id", rule.id());

@@ -14,6 +14,8 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.work.WorkRights;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.xml.InventoryConfiguration;
 import io.coffer.gateway.store.bucket.BucketService;
@@ -82,24 +84,33 @@ public final class Inventories implements Measured {
                         .orElse(null));
     }
 
-    /** Adds or replaces an inventory, if the request's sender may. The first report of a new one is due at once. */
-    public void put(Bucket bucket, InventoryConfiguration asked, Request request) throws RequestException {
-        put(bucket, asked, destinations.accept(bucket, asked, request));
+    /** The revision of the configurations of all inventories of a bucket. Reports do not change it. */
+    public static String revisionOf(List<Inventory> all) {
+        return Revisions.of(InventoryConfiguration.toXml(
+                all.stream().map(Inventory::configuration).toList()));
     }
 
-    void put(Bucket bucket, InventoryConfiguration asked, Inventory.Route route) throws RequestException {
-        stored.change(
+    /** Adds or replaces an inventory, if the request's sender may, and returns the new revision. The first report of a new one is due at once. */
+    public String put(Bucket bucket, InventoryConfiguration asked, Request request) throws RequestException {
+        return put(bucket, asked, destinations.accept(bucket, asked, request), ExpectedRevision.of(request.headers()));
+    }
+
+    String put(Bucket bucket, InventoryConfiguration asked, Inventory.Route route, ExpectedRevision expected)
+            throws RequestException {
+        String revision = stored.configure(
                 bucket,
                 asked.id(),
+                expected,
                 before -> before == null
                         ? Inventory.of(asked, route, parts.clock().millis())
                         : before.reconfigured(asked, route));
         wake();
+        return revision;
     }
 
-    /** The reports that were made stay. NoSuchConfiguration if there is no such inventory. */
-    public void remove(Bucket bucket, String id) throws RequestException {
-        stored.change(bucket, id, before -> {
+    /** Returns the new revision. The reports that were made stay. NoSuchConfiguration if there is no such inventory. */
+    public String remove(Bucket bucket, String id, ExpectedRevision expected) throws RequestException {
+        return stored.configure(bucket, id, expected, before -> {
             StoredInventories.require(bucket, before);
             return null;
         });

@@ -4,13 +4,16 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -53,24 +56,43 @@ final class StoredInventories {
 
     /** Changes one inventory as it is stored by then, and returns the bucket with the change. */
     Bucket change(Bucket bucket, String id, Change change) throws RequestException {
-        return buckets.change(bucket, DocumentKind.INVENTORY, before -> {
-            Map<String, Inventory> all = new TreeMap<>();
-            if (before != null) {
-                Document.decode(before)
-                        .inventories()
-                        .forEach(one -> all.put(one.configuration().id(), one));
-            }
-            Inventory changed = change.of(all.remove(id));
-            if (changed != null) {
-                all.put(id, changed);
-            }
-            if (all.size() > MAX_INVENTORIES) {
-                throw new RequestException(
-                        RequestError.TOO_MANY_CONFIGURATIONS,
-                        "A bucket can have at most " + MAX_INVENTORIES + " inventories.");
-            }
-            return all.isEmpty() ? null : new Document(List.copyOf(all.values())).encode();
+        return buckets.change(bucket, DocumentKind.INVENTORY, before -> encode(changed(decode(before), id, change)));
+    }
+
+    /** The same for a client, who may expect a revision of all configurations. Returns their new revision. */
+    String configure(Bucket bucket, String id, ExpectedRevision expected, Change change) throws RequestException {
+        AtomicReference<String> revision = new AtomicReference<>();
+        buckets.change(bucket, DocumentKind.INVENTORY, stored -> {
+            List<Inventory> before = decode(stored);
+            expected.require(Inventories.revisionOf(before));
+            List<Inventory> after = changed(before, id, change);
+            revision.set(Inventories.revisionOf(after));
+            return encode(after);
         });
+        return Objects.requireNonNull(revision.get());
+    }
+
+    private static List<Inventory> changed(List<Inventory> before, String id, Change change) throws RequestException {
+        Map<String, Inventory> all = new TreeMap<>();
+        before.forEach(one -> all.put(one.configuration().id(), one));
+        Inventory changed = change.of(all.remove(id));
+        if (changed != null) {
+            all.put(id, changed);
+        }
+        if (all.size() > MAX_INVENTORIES) {
+            throw new RequestException(
+                    RequestError.TOO_MANY_CONFIGURATIONS,
+                    "A bucket can have at most " + MAX_INVENTORIES + " inventories.");
+        }
+        return List.copyOf(all.values());
+    }
+
+    private static List<Inventory> decode(@Nullable ByteBuffer stored) {
+        return stored == null ? List.of() : Document.decode(stored).inventories();
+    }
+
+    private static @Nullable ByteBuffer encode(List<Inventory> all) {
+        return all.isEmpty() ? null : new Document(all).encode();
     }
 
     /** NoSuchConfiguration if there is none. */

@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.price;
 
+import io.coffer.gateway.core.header.Revisions;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -81,6 +82,10 @@ public record PriceList(
     }
 
     /** One line of the stored value: see {@code docs/internals/formats/documents.md}. */
+    public String revision() {
+        return Revisions.of(toLine());
+    }
+
     String toLine() {
         StringJoiner line = new StringJoiner("\t", "", "\n");
         line.add(from.toString()).add(currency.getCurrencyCode()).add(unit.toString());

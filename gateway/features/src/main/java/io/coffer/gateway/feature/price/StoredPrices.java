@@ -4,6 +4,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -35,10 +37,17 @@ public final class StoredPrices {
     }
 
     /** Adds a list, or replaces the one that begins in the same month. */
-    public void put(PriceList list) throws RefusedException, RequestException {
-        value.update(lists -> Stream.concat(without(lists, list.from()), Stream.of(list))
-                .sorted(Comparator.comparing(PriceList::from))
-                .toList());
+    public void put(PriceList list, ExpectedRevision expected) throws RefusedException, RequestException {
+        value.update(lists -> {
+            expected.require(lists.stream()
+                    .filter(old -> old.from().equals(list.from()))
+                    .map(PriceList::revision)
+                    .findFirst()
+                    .orElse(Revisions.NONE));
+            return Stream.concat(without(lists, list.from()), Stream.of(list))
+                    .sorted(Comparator.comparing(PriceList::from))
+                    .toList();
+        });
     }
 
     public void remove(YearMonth from) throws RefusedException, RequestException {

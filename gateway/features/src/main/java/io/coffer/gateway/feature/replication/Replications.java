@@ -26,6 +26,9 @@ import io.coffer.gateway.access.work.Author;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
+import io.coffer.gateway.core.xml.ReplicationConfiguration;
 import io.coffer.gateway.feature.replication.link.CofferLink;
 import io.coffer.gateway.feature.replication.link.Comparison;
 import io.coffer.gateway.feature.replication.link.DestinationOwners;
@@ -44,6 +47,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,11 +97,37 @@ public final class Replications implements Measured {
         return site.subscriptions().of(bucket).replication();
     }
 
+    /** The rules for some destinations, as S3 shows them; null if there are none. */
+    public static @Nullable ReplicationConfiguration configurationOf(
+            ReplicationRules all, Predicate<RemoteBucket> included) {
+        return configurationOf(all.configured().stream()
+                .filter(one -> included.test(one.bucket()))
+                .toList());
+    }
+
+    private static @Nullable ReplicationConfiguration configurationOf(List<ReplicationDestination> destinations) {
+        Map<RemoteBucket, List<ReplicationRule>> rules = new LinkedHashMap<>();
+        destinations.forEach(destination -> rules.put(destination.bucket(), destination.rules()));
+        return rules.isEmpty()
+                ? null
+                : new ReplicationConfiguration(destinations.getFirst().role(), rules);
+    }
+
+    /** The revision of the rules for one destination. */
+    public static String revisionOf(ReplicationDestination destination) {
+        return revisionOf(configurationOf(List.of(destination)));
+    }
+
+    private static String revisionOf(@Nullable ReplicationConfiguration configuration) {
+        return Revisions.of(configuration == null ? null : configuration.toXml());
+    }
+
     /** Replaces the whole configuration, except for the rule of a pair, and makes the sender its author. Unlike {@link #set}, which is for operators, it takes no used bucket of a shared remote. */
     public void replace(
             Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules, Request sender, ActCheck check)
             throws RequestException {
-        change(bucket, role, Author.of(sender, site.metadata()), rules, to -> !to.isPaired(), false, check);
+        ExpectedRevision expected = ExpectedRevision.of(sender.headers());
+        change(bucket, role, Author.of(sender, site.metadata()), rules, to -> !to.isPaired(), expected, false, check);
     }
 
     /**
@@ -107,6 +137,17 @@ public final class Replications implements Measured {
      * @param check null for the rule of a pair
      */
     public void set(Bucket bucket, RemoteBucket to, List<ReplicationRule> rules, @Nullable ActCheck check)
+            throws RequestException {
+        set(bucket, to, rules, ExpectedRevision.ANY, check);
+    }
+
+    /** @param expected the revision of the rules for this destination */
+    public void set(
+            Bucket bucket,
+            RemoteBucket to,
+            List<ReplicationRule> rules,
+            ExpectedRevision expected,
+            @Nullable ActCheck check)
             throws RequestException {
         List<ReplicationDestination> others = of(site.metadata().again(bucket)).configured().stream()
                 .filter(one -> !one.bucket().equals(to))
@@ -133,18 +174,19 @@ public final class Replications implements Measured {
                                 .mapToObj(i -> rules.get(i).ranked(place + i))
                                 .toList()),
                 to::equals,
+                expected,
                 true,
                 check);
     }
 
     /** Ends the replication to a destination, which keeps its replicas. */
     public void remove(Bucket bucket, RemoteBucket to) throws RequestException {
-        change(bucket, "", null, Map.of(), to::equals, false, null);
+        change(bucket, "", null, Map.of(), to::equals, ExpectedRevision.ANY, false, null);
     }
 
     /** Removes the whole configuration, except for the rule of a pair. */
-    public void removeAll(Bucket bucket, ActCheck check) throws RequestException {
-        change(bucket, "", null, Map.of(), to -> !to.isPaired(), false, check);
+    public void removeAll(Bucket bucket, ExpectedRevision expected, ActCheck check) throws RequestException {
+        change(bucket, "", null, Map.of(), to -> !to.isPaired(), expected, false, check);
     }
 
     private void change(
@@ -153,10 +195,12 @@ public final class Replications implements Measured {
             @Nullable Author author,
             Map<RemoteBucket, List<ReplicationRule>> wanted,
             Predicate<RemoteBucket> replaced,
+            ExpectedRevision expected,
             boolean takesUsed,
             @Nullable ActCheck check)
             throws RequestException {
         Bucket bucket = site.metadata().again(given);
+        expected.require(revisionOf(configurationOf(of(bucket), replaced)));
         if (wanted.isEmpty() && of(bucket).configured().isEmpty()) {
             return;
         }
@@ -198,8 +242,9 @@ public final class Replications implements Measured {
             destinations.set(i, mirrors.with(one, trials.report(bucket, one, added.contains(one), takesUsed)));
         }
         claim(bucket, added);
-        while (true) {
-            int lane = store(bucket, destinations, replaced, taken, check);
+        // A further round replaces the rules that the first has stored.
+        for (ExpectedRevision revision = expected; ; revision = ExpectedRevision.ANY) {
+            int lane = store(bucket, destinations, replaced, revision, taken, check);
             if (check != null) {
                 check.keepAlarms();
             }
@@ -328,12 +373,14 @@ public final class Replications implements Measured {
             Bucket bucket,
             List<ReplicationDestination> destinations,
             Predicate<RemoteBucket> replaced,
+            ExpectedRevision expected,
             Set<Integer> taken,
             @Nullable ActCheck check)
             throws RequestException {
         Map<RemoteBucket, List<ReplicationRule>> wanted = destinations.stream()
                 .collect(Collectors.toMap(ReplicationDestination::bucket, ReplicationDestination::rules));
         Bucket changed = site.subscriptions().change(bucket, before -> {
+            expected.require(revisionOf(configurationOf(ReplicationRules.of(before), replaced)));
             // The rules may have grown during the trials.
             protect(check, bucket, ReplicationRules.of(before), wanted, replaced);
             int lane = before.stream().mapToInt(Subscription::lane).max().orElse(0);

@@ -13,7 +13,8 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.header.WriteConditions;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
@@ -212,7 +213,7 @@ final class ContainerAcls {
                 ? S3Call.of(call, "DELETE", bucket, "")
                 : S3Call.of(call, "PUT", bucket, "").sending(Texts.utf8(policy.toString()));
         write.parameter("policy", "")
-                .header(WriteConditions.IF_POLICY_REVISION, Long.toString(stored == null ? 0 : stored.revision()))
+                .header(ExpectedRevision.HEADER, Revisions.of(stored == null ? null : stored.content()))
                 .run();
     }
 

@@ -10,6 +10,8 @@ import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.xml.PublicAccessBlockConfiguration;
 import io.coffer.gateway.store.metadata.AccountDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -44,8 +46,11 @@ public final class AccountBlocks {
     }
 
     private @Nullable PublicAccessBlock read(AccountId account) throws RequestException {
-        ByteBuffer stored = documents.find(account);
-        return stored == null
+        return parse(documents.find(account));
+    }
+
+    private static @Nullable PublicAccessBlock parse(@Nullable ByteBuffer stored) throws RequestException {
+        return stored == null || !stored.hasRemaining()
                 ? null
                 : PublicAccessBlockConfiguration.parse(stored).block();
     }
@@ -78,10 +83,22 @@ public final class AccountBlocks {
         return read(account);
     }
 
+    public static String revisionOf(@Nullable PublicAccessBlock block) {
+        return Revisions.of(encode(block));
+    }
+
+    private static ByteBuffer encode(@Nullable PublicAccessBlock block) {
+        return block == null ? ByteBuffer.allocate(0) : new PublicAccessBlockConfiguration(block).toXml();
+    }
+
     /** @param block null to have none */
-    public void set(AccountId account, @Nullable PublicAccessBlock block) throws RequestException {
+    public void set(AccountId account, @Nullable PublicAccessBlock block, ExpectedRevision expected)
+            throws RequestException {
         try {
-            documents.set(account, block == null ? null : new PublicAccessBlockConfiguration(block).toXml());
+            documents.change(account, stored -> {
+                expected.require(revisionOf(parse(stored)));
+                return encode(block);
+            });
         } finally {
             blocks.forget(account);
         }

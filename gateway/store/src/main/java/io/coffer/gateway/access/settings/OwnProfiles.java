@@ -4,6 +4,8 @@ import io.coffer.common.config.Nearest;
 import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.switches.BuiltInProfiles;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Profile;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The profiles that can be assigned to a level: the built-in ones and those that the operator defines. Thread-safe. */
 public final class OwnProfiles {
@@ -110,6 +113,11 @@ public final class OwnProfiles {
      * @param wanted its switches, and the profile whose present values it begins with
      */
     public Profile define(String text, Layer wanted) throws RequestException {
+        return define(text, wanted, ExpectedRevision.ANY);
+    }
+
+    /** @param expected the revision of the newest version, even if the profile is retired */
+    public Profile define(String text, Layer wanted, ExpectedRevision expected) throws RequestException {
         String name = ownName(text);
         Layer values = Layer.over(
                         wanted.profile().isEmpty()
@@ -119,6 +127,7 @@ public final class OwnProfiles {
                 .withProfile("");
         Catalog catalog = stored.catalog();
         Catalog.Entry known = catalog.entries().get(name);
+        expected.require(revisionOf(name, known));
         if (known == null && catalog.entries().size() >= MAX_PROFILES) {
             throw new RequestException(
                     RequestError.LIMIT_EXCEEDED,
@@ -135,20 +144,30 @@ public final class OwnProfiles {
                 version++;
             } while (!stored.texts().replace(StoredLayers.nameOfProfile(name, version), 0, values.toLines()));
         }
-        enter(name, version, false);
+        enter(name, version, false, expected);
         return new Profile(name, version, values);
     }
 
     /** From now on no level can be given the profile. Those that have it keep it. */
     public void retire(String text) throws RequestException {
         String name = ownName(text);
-        enter(name, get(name).version(), true);
+        enter(name, get(name).version(), true, ExpectedRevision.ANY);
     }
 
-    private void enter(String name, int version, boolean retired) throws RequestException {
+    /** Versions never change, so the number stands for the values. */
+    public static String revisionOf(String name, int version) {
+        return Revisions.of(name + '@' + version);
+    }
+
+    private static String revisionOf(String name, Catalog.@Nullable Entry known) {
+        return known == null ? Revisions.NONE : revisionOf(name, known.version());
+    }
+
+    private void enter(String name, int version, boolean retired, ExpectedRevision expected) throws RequestException {
         stored.texts().change(StoredLayers.CATALOG, lines -> {
             Catalog catalog = Catalog.ofLines(lines);
             Catalog.Entry known = catalog.entries().get(name);
+            expected.require(revisionOf(name, known));
             return catalog.with(
                             name,
                             new Catalog.Entry(known == null ? version : Math.max(version, known.version()), retired))

@@ -34,6 +34,13 @@ public final class ProfileChanges {
     private final StoredLayers stored;
     private final BucketService buckets;
     private final @Nullable ActCheck check;
+    private final Precondition precondition;
+
+    /** May refuse a change because of the layer that it would replace. */
+    @FunctionalInterface
+    public interface Precondition {
+        void require(Layer stored) throws RequestException;
+    }
 
     /**
      * The switches of a holder as they are now.
@@ -43,12 +50,17 @@ public final class ProfileChanges {
     public record State(Layer layer, Switches switches) {}
 
     public ProfileChanges(MetadataService metadata, Profiles profiles, BucketService buckets) {
-        this(metadata, profiles, buckets, null);
+        this(metadata, profiles, buckets, null, _ -> {});
     }
 
     private ProfileChanges(
-            MetadataService metadata, Profiles profiles, BucketService buckets, @Nullable ActCheck check) {
+            MetadataService metadata,
+            Profiles profiles,
+            BucketService buckets,
+            @Nullable ActCheck check,
+            Precondition precondition) {
         this.check = check;
+        this.precondition = precondition;
         this.metadata = metadata;
         this.profiles = profiles;
         this.stored = profiles.stored();
@@ -57,7 +69,12 @@ public final class ProfileChanges {
 
     /** The same for one call, in which less protection for new buckets is a protected act. */
     public ProfileChanges checkedBy(ActCheck ofCall) {
-        return new ProfileChanges(metadata, profiles, buckets, ofCall);
+        return new ProfileChanges(metadata, profiles, buckets, ofCall, precondition);
+    }
+
+    /** The same for changes that are made only while a condition holds. */
+    public ProfileChanges onlyIf(Precondition condition) {
+        return new ProfileChanges(metadata, profiles, buckets, check, condition);
     }
 
     public OwnProfiles own() {
@@ -213,6 +230,7 @@ public final class ProfileChanges {
     /** Only what changes is checked, so that a level that has become stricter does not block other changes below it. */
     private Layer checked(Holder holder, Switches above, Layer before, UnaryOperator<Layer> change, boolean byOperator)
             throws RequestException {
+        precondition.require(before);
         try {
             Layer after = change.apply(before);
             Layer changed = after.changedFrom(before);

@@ -28,6 +28,7 @@ import io.coffer.common.metadata.rewrite.ConversionCommand;
 import io.coffer.common.metadata.rewrite.ListConversions;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Page;
@@ -292,6 +293,25 @@ public final class BucketService {
     /** Removes a document; it needn't be there. */
     public void remove(Bucket bucket, DocumentKind kind) throws RequestException {
         setDocument(bucket, kind, null);
+    }
+
+    /**
+     * Stores or removes a document for a client.
+     *
+     * @param bucket if a revision is expected, the bucket whose document the caller has found to have it. PreconditionFailed if that document has been
+     *     replaced since
+     */
+    public void store(Bucket bucket, DocumentKind kind, @Nullable ByteBuffer content, ExpectedRevision expected)
+            throws RequestException {
+        if (!expected.isGiven()) {
+            setDocument(bucket, kind, content);
+            return;
+        }
+        try {
+            replace(bucket, kind, content, bucket.settings().revisionOf(kind));
+        } catch (RefusedException e) {
+            throw e.refusal() == Refusal.STALE_EPOCH ? expected.refusal() : Refusals.toS3(e);
+        }
     }
 
     /** Makes a document of the one before; null stands for none in both. */

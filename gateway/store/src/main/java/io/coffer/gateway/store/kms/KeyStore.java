@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -448,11 +449,12 @@ public final class KeyStore {
     }
 
     public MasterKey setUsers(UUID id, KeyUsers users) throws RequestException, KeyStoreException {
-        return setUsers(id, users, true);
+        return setUsers(id, users, _ -> true);
     }
 
-    /** @param mayWithdraw without it, the key stays as it is if it has gained other users meanwhile */
-    public MasterKey setUsers(UUID id, KeyUsers users, boolean mayWithdraw) throws RequestException, KeyStoreException {
+    /** @param replaces tests the users that are stored by then. If it fails, the key stays as it is */
+    public MasterKey setUsers(UUID id, KeyUsers users, Predicate<KeyUsers> replaces)
+            throws RequestException, KeyStoreException {
         return replace(id, key -> {
             if (BuiltInKey.isInternal(key)) {
                 throw new KeyStoreException(
@@ -460,7 +462,7 @@ public final class KeyStore {
                         (BuiltInKey.STORE.is(key) ? "the key of SSE-S3" : "the key of converted data")
                                 + " serves whoever may use the bucket");
             }
-            return mayWithdraw || users.includes(key.users()) ? key.withUsers(users) : key;
+            return replaces.test(key.users()) ? key.withUsers(users) : key;
         });
     }
 

@@ -29,9 +29,14 @@ public final class AccountDocuments {
 
     /** @param value null to remove the setting */
     public void set(AccountId account, @Nullable ByteBuffer value) throws RequestException {
-        ByteBuffer next = value == null ? ByteBuffer.allocate(0) : value;
+        change(account, _ -> value == null ? ByteBuffer.allocate(0) : value);
+    }
+
+    /** Changes the setting as it is stored by then. No bytes stand for no setting. */
+    public void change(AccountId account, NamedValue.Change<ByteBuffer, RequestException, RequestException> change)
+            throws RequestException {
         try {
-            of(account).rewrite(_ -> next);
+            of(account).rewrite(change);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -124,7 +125,15 @@ public final class Remotes implements AutoCloseable {
 
     /** Adds or replaces a remote that {@link #sealed} has returned. */
     public void put(Remote remote) throws RefusedException, RequestException {
+        put(remote, _ -> true);
+    }
+
+    /** @param replaces tests the stored remote of that name, if any. The refusal is STALE_EPOCH if it fails */
+    public void put(Remote remote, Predicate<Optional<Remote>> replaces) throws RefusedException, RequestException {
         stored.update(remotes -> {
+            if (!replaces.test(named(remotes, remote.name()))) {
+                throw new RefusedException(Refusal.STALE_EPOCH);
+            }
             List<Remote> next = Stream.concat(without(remotes, remote.name()).stream(), Stream.of(resealed(remote)))
                     .sorted(Comparator.comparing(Remote::name))
                     .toList();

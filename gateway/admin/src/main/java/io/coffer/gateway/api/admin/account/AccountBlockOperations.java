@@ -11,13 +11,15 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.xml.PublicAccessBlockConfiguration;
 import io.coffer.gateway.store.metadata.AccountDocuments;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The public-access blocks of accounts. An operator's block is also recorded apart, before it is set, and only an operator can remove its
+ * The public-access blocks of accounts. An operator's block is also recorded apart, and only an operator can remove its
  * flags. Thread-safe.
  */
 final class AccountBlockOperations {
@@ -35,7 +37,7 @@ final class AccountBlockOperations {
 
     AccountJson.AccountBlock get(AdminRequest request) throws AdminException, RefusedException, RequestException {
         PublicAccessBlock block = blocks.get(reach.account(request).id());
-        return AccountJson.AccountBlock.of(block == null ? NOTHING : block);
+        return AccountJson.AccountBlock.of(block == null ? NOTHING : block, AccountBlocks.revisionOf(block));
     }
 
     /** Flags that the request omits are off. */
@@ -56,20 +58,28 @@ final class AccountBlockOperations {
     private void set(AdminRequest request, @Nullable PublicAccessBlock wanted)
             throws AdminException, RefusedException, RequestException {
         AccountId account = reach.account(request).id();
+        ExpectedRevision expected = request.expectedRevision();
+        PublicAccessBlock flags = wanted == null ? NOTHING : wanted;
         if (request.scope() == Scope.CLUSTER) {
+            if (expected.isGiven()) {
+                // A refusal must leave the record as it is. The owner could still remove flags until it is written.
+                blocks.set(account, wanted, expected);
+            }
             ofOperators.set(account, wanted == null ? null : new PublicAccessBlockConfiguration(wanted).toXml());
-            blocks.set(account, wanted);
+            if (!expected.isGiven()
+                    || !Objects.requireNonNullElse(blocks.get(account), NOTHING).includes(flags)) {
+                blocks.set(account, wanted, ExpectedRevision.ANY);
+            }
             return;
         }
-        PublicAccessBlock flags = wanted == null ? NOTHING : wanted;
         if (flags.includes(ofOperators(account))) {
-            blocks.set(account, wanted);
+            blocks.set(account, wanted, expected);
             PublicAccessBlock demanded = ofOperators(account);
             if (flags.includes(demanded)) {
                 return;
             }
             // An operator has set a block between the two checks.
-            blocks.set(account, demanded);
+            blocks.set(account, demanded, ExpectedRevision.ANY);
         }
         throw AdminException.denied("an operator has set this block, and only an operator can remove its flags");
     }

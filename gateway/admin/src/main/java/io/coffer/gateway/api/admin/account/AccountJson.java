@@ -15,13 +15,15 @@ final class AccountJson {
             boolean blockPublicAcls,
             boolean ignorePublicAcls,
             boolean blockPublicPolicy,
-            boolean restrictPublicBuckets) {
-        static AccountBlock of(PublicAccessBlock block) {
+            boolean restrictPublicBuckets,
+            @Meaning(Meaning.REVISION) String revision) {
+        static AccountBlock of(PublicAccessBlock block, String revision) {
             return new AccountBlock(
                     block.blockPublicAcls(),
                     block.ignorePublicAcls(),
                     block.blockPublicPolicy(),
-                    block.restrictPublicBuckets());
+                    block.restrictPublicBuckets(),
+                    revision);
         }
     }
 

@@ -143,8 +143,10 @@ public final class AccountRoutes {
                                 Field.flag("ignorePublicAcls", "As in S3."),
                                 Field.flag("blockPublicPolicy", "As in S3."),
                                 Field.flag("restrictPublicBuckets", "As in S3."))
+                        .takingRevision()
                         .does(blocks::put),
                 route("DeleteAccountBlock", "DELETE" + block, MANAGE, "Removes the public-access block of an account.")
+                        .takingRevision()
                         .does(blocks::delete),
                 route(
                                 "GetAccountOwnership",

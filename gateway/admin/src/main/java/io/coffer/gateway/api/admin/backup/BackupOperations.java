@@ -18,11 +18,14 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.feature.inspect.StoredBackups;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.peer.Peers;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Backups of the metadata in the admin interface. It only takes orders: a metaserver carries them out. Thread-safe. */
@@ -78,7 +81,14 @@ final class BackupOperations {
     }
 
     record ListedSchedule(
-            String location, String node, boolean encrypted, String every, int last, int days, String next) {
+            String location,
+            String node,
+            boolean encrypted,
+            String every,
+            int last,
+            int days,
+            String next,
+            @Meaning(Meaning.REVISION) String revision) {
         static ListedSchedule of(BackupSchedule schedule) {
             BackupOrder order = schedule.order();
             return new ListedSchedule(
@@ -88,14 +98,28 @@ final class BackupOperations {
                     Durations.print(schedule.every()),
                     schedule.keep().last(),
                     schedule.keep().days(),
-                    Times.text(schedule.nextMillis()));
+                    Times.text(schedule.nextMillis()),
+                    revisionOf(Optional.of(schedule)));
         }
+    }
+
+    /** It omits the secrets, which could be guessed from it. */
+    private static String revisionOf(Optional<BackupSchedule> stored) {
+        return stored.map(schedule -> Revisions.of(List.of(
+                        schedule.order().location(),
+                        schedule.order().endpoint(),
+                        schedule.order().node(),
+                        Boolean.toString(schedule.order().key().isEmpty()),
+                        schedule.every().toString(),
+                        schedule.keep().last() + " " + schedule.keep().days())))
+                .orElse(Revisions.NONE);
     }
 
     ListedBackup create(AdminRequest request)
             throws AdminException, RefusedException, RequestException, BackupException {
         BackupOrder order = order(request, request.flag("takeOver"));
         writerOf(order, metadata.clusterMap());
+        request.expectedRevision().require(revisionOf(jobs.agenda().schedule()));
         if (!request.has("every") || order.takeOver()) {
             describe(request, order);
             request.protect(Act.CHANGE_BACKUPS, SUBJECT);
@@ -195,9 +219,13 @@ final class BackupOperations {
         if (!isNew(schedule)) {
             return ListedSchedule.of(schedule());
         }
+        ExpectedRevision expected = request.expectedRevision();
+        expected.require(revisionOf(jobs.agenda().schedule()));
         describe(request, order);
         request.protect(Act.CHANGE_BACKUPS, SUBJECT);
-        jobs.schedule(Optional.of(schedule));
+        if (!jobs.schedule(schedule, stored -> expected.matches(revisionOf(stored)))) {
+            throw expected.refusal();
+        }
         return ListedSchedule.of(schedule);
     }
 

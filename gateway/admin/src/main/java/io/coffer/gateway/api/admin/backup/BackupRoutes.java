@@ -47,6 +47,7 @@ public final class BackupRoutes {
                                         "Makes this the trial of the schedule with the same body. One approval then covers both calls."),
                                 Field.count("last", "As in that schedule."),
                                 Field.count("days", "As in that schedule."))
+                        .takingRevision()
                         .answers(BackupOperations.ListedBackup.class, backups::create),
                 route(
                                 "GetBackupSchedule",
@@ -61,6 +62,7 @@ public final class BackupRoutes {
                                         .needed(),
                                 Field.count("last", "The number of backups to keep."),
                                 Field.count("days", "The number of days for which backups are kept."))
+                        .takingRevision()
                         .answers(BackupOperations.ListedSchedule.class, backups::putSchedule),
                 route(
                                 "RunBackupSchedule",

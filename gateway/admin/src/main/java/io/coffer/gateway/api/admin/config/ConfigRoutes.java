@@ -14,6 +14,7 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.feature.config.ClusterSettings;
 import io.coffer.gateway.feature.config.NodeSettings;
 import io.coffer.gateway.feature.config.SettingKey;
@@ -103,6 +104,7 @@ public final class ConfigRoutes {
                         .lists(ConfigSection.class, _ -> Page.all(routes.sections())),
                 route("ChangeConfig", "POST config", FULL, "Tests settings, and then stores and applies them.")
                         .body(SET, UNSET, FORCE)
+                        .takingRevision()
                         .answers(ClusterSettings.SettingsOutcome.class, routes::change),
                 route(
                                 "TestConfig",
@@ -162,8 +164,22 @@ public final class ConfigRoutes {
         if (isEmpty(change)) {
             throw AdminException.invalid("give 'set' or 'unset'");
         }
-        return run(() -> settings.change(
-                change, request.caller().identity().principal().arn(), changes -> protect(request, changes)));
+        return run(() -> settings.change(change, request.caller().identity().principal().arn(), changes -> {
+            // The change fails if any setting changes from here on.
+            request.expectedRevision().require(revisionOfSections(change));
+            protect(request, changes);
+        }));
+    }
+
+    /** It is none unless a section in which the change sets a value has stored values already. */
+    private String revisionOfSections(SettingsChange change) throws RequestException {
+        List<String> sections = change.set().keySet().stream()
+                .flatMap(path -> settings.keys().find(path).stream())
+                .map(SettingKey::section)
+                .toList();
+        return Revisions.of(settings.stored().keySet().stream()
+                .filter(path -> sections.stream().anyMatch(section -> SettingKeys.isWithin(path, section)))
+                .toList());
     }
 
     /**

@@ -53,6 +53,7 @@ public final class EventRoutes {
                 route("PutEventTarget", "PUT " + OF_CLUSTER, FULL, "Adds or replaces an event target of the cluster.")
                         .body(DEFINITION)
                         .body(ACCOUNTS)
+                        .takingRevision()
                         .answers(TargetOperations.StoredEventTarget.class, targets::put),
                 route(
                                 "CompareEventTarget",
@@ -104,6 +105,7 @@ public final class EventRoutes {
                         .lists(TargetOperations.ListedEventTarget.class, targets::listOfAccount),
                 route("PutAccountEventTarget", "PUT " + OF_ACCOUNT, OWN, "Adds or replaces a webhook of an account.")
                         .body(DEFINITION)
+                        .takingRevision()
                         .answers(TargetOperations.StoredEventTarget.class, targets::put),
                 route(
                                 "DeleteAccountEventTarget",

@@ -67,7 +67,9 @@ final class TargetOperations {
 
             @Meaning("The sum of its buckets; null unless it was asked for and a bucket has logged a change for it.")
             @Nullable
-            TargetDelivery delivery) {}
+            TargetDelivery delivery,
+
+            @Meaning(Meaning.REVISION) String revision) {}
 
     record TargetDelivery(long waiting, long lost, long setAside, String failure) {}
 
@@ -175,13 +177,14 @@ final class TargetOperations {
                                 sum.waiting(),
                                 sum.lost(),
                                 sum.setAside(),
-                                sum.cursor().failure()));
+                                sum.cursor().failure()),
+                target.revision());
     }
 
     StoredEventTarget put(AdminRequest request) throws AdminException, RefusedException, RequestException {
         TargetId id = id(request);
         try {
-            EventTargets.Stored stored = events.targets().put(id, definition(request, id));
+            EventTargets.Stored stored = events.targets().put(id, definition(request, id), request.expectedRevision());
             request.note("url", stored.target().url());
             return new StoredEventTarget(id.name(), id.arn(), stored.signingSecret());
         } catch (IllegalArgumentException e) {

@@ -179,6 +179,7 @@ final class EntityJson {
             int maxSessionSeconds,
             String created,
             JsonNode trustPolicy,
+            @Meaning("The revision of the trust policy.") String revision,
             List<String> policies,
             @Meaning(INLINE) List<String> inlinePolicies,
             @Meaning(BOUNDARY) String boundary) {}
@@ -211,9 +212,13 @@ final class EntityJson {
             @Meaning("The first 100 of each kind. Empty without iam:ListEntitiesForPolicy.")
             List<PolicyUse> attachedTo,
 
-            JsonNode document) {}
+            JsonNode document,
+            @Meaning("The revision of the document.") String revision) {}
 
-    record InlinePolicy(String name, JsonNode document) {}
+    record InlinePolicy(
+            String name,
+            JsonNode document,
+            @Meaning(Meaning.REVISION) String revision) {}
 
     record CheckedPolicy(
             boolean valid,

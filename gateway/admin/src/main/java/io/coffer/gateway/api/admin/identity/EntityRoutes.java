@@ -129,6 +129,7 @@ final class EntityRoutes {
                                 "Gives a user an operator's role. TENANT_ADMIN is for users in a tenant, and the other roles are for users of the root account.")
                         .body(Field.name("role", "FULL, OPERATIONS, READ_ONLY, TENANT_ADMIN or NONE.")
                                 .needed())
+                        .takingRevision()
                         .does(users::setOperator),
                 route(
                                 "RevokeUserSessions",
@@ -220,6 +221,7 @@ final class EntityRoutes {
                                 FULL.orOwn("iam:UpdateAssumeRolePolicy"),
                                 "Replaces the trust policy of a role. Current sessions continue.")
                         .body(TRUST_POLICY)
+                        .takingRevision()
                         .does(roles::setTrustPolicy),
                 route(
                                 "RevokeRoleSessions",
@@ -275,6 +277,7 @@ final class EntityRoutes {
                                 FULL.orOwn("iam:CreatePolicyVersion"),
                                 "Replaces the current document of a policy.")
                         .body(DOCUMENT)
+                        .takingRevision()
                         .does(policies::update),
                 route(
                                 "DeletePolicy",
@@ -315,8 +318,10 @@ final class EntityRoutes {
                         .answers(EntityJson.InlinePolicy.class, request -> inline.show(request, type)),
                 route("Put" + noun, "PUT" + path, FULL.orOwn("iam:Put" + noun), "Creates or replaces" + policy)
                         .body(DOCUMENT)
+                        .takingRevision()
                         .does(request -> inline.put(request, type)),
                 route("Delete" + noun, "DELETE" + path, FULL.orOwn("iam:Delete" + noun), "Deletes" + policy)
+                        .takingRevision()
                         .does(request -> inline.delete(request, type)));
     }
 
@@ -331,6 +336,7 @@ final class EntityRoutes {
                                 "PUT" + path + "/{policy}",
                                 FULL.orOwn("iam:Put" + noun),
                                 "Makes a managed policy" + boundary)
+                        .takingRevision()
                         .does(request -> policies.setBoundary(request, type)),
                 route("Delete" + noun, "DELETE" + path, FULL.orOwn("iam:Delete" + noun), "Removes" + boundary)
                         .does(request -> policies.removeBoundary(request, type)));

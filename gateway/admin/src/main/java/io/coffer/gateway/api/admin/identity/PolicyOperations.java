@@ -20,11 +20,11 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** Managed policies, their attachments and their use as boundaries in the admin interface. Thread-safe. */
 final class PolicyOperations {
@@ -107,12 +107,16 @@ final class PolicyOperations {
                 ManagedPolicy.isBuiltIn(policy.id()),
                 attachments,
                 uses,
-                EntityJson.document(policy.document()));
+                EntityJson.document(policy.document()),
+                Revisions.of(policy.document()));
     }
 
     void update(AdminRequest request) throws AdminException, RequestException {
         String document = request.document("document");
-        entities.change(request.caller(), allowed(request), policy -> policy.withDocument(document, clock.millis()));
+        entities.change(request.caller(), allowed(request), policy -> {
+            request.expectedRevision().require(Revisions.of(policy.document()));
+            return policy.withDocument(document, clock.millis());
+        });
     }
 
     void delete(AdminRequest request) throws AdminException, RequestException {
@@ -143,7 +147,10 @@ final class PolicyOperations {
 
     void setBoundary(AdminRequest request, Class<? extends PolicyHolder> type) throws AdminException, RequestException {
         Optional<ManagedPolicy> policy = policies.named(named.account(request).id(), request.path("policy"));
-        change(request, type, BOUNDARY_KEY, policy, Permissions::withBoundary);
+        change(request, type, BOUNDARY_KEY, policy, (stored, id) -> {
+            request.expectedRevision().require(Revisions.of(stored.boundary()));
+            return stored.withBoundary(id);
+        });
     }
 
     void removeBoundary(AdminRequest request, Class<? extends PolicyHolder> type)
@@ -169,12 +176,17 @@ final class PolicyOperations {
         change(request, type, POLICY_KEY, held.isPresent() ? held : policies.named(account, name), Permissions::detach);
     }
 
+    @FunctionalInterface
+    private interface PermissionsChange {
+        Permissions apply(Permissions stored, String policyId) throws RequestException;
+    }
+
     private void change(
             AdminRequest request,
             Class<? extends PolicyHolder> type,
             String conditionKey,
             Optional<ManagedPolicy> found,
-            BiFunction<Permissions, String, Permissions> change)
+            PermissionsChange change)
             throws AdminException, RequestException {
         String name = request.path("policy");
         String arn = found.map(Entity::arn).orElse(NamedEntities.arn(named.account(request), EntityKind.POLICY, name));

@@ -10,6 +10,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 
 /** Roles in the admin interface. Thread-safe. */
 final class RoleOperations {
@@ -50,6 +51,7 @@ final class RoleOperations {
                 role.maxSessionSeconds(),
                 Times.text(role.info().createdMillis()),
                 EntityJson.document(role.trustPolicy()),
+                Revisions.of(role.trustPolicy()),
                 named.names(role.permissions().attached()),
                 EntityJson.inline(role),
                 named.boundary(role));
@@ -57,7 +59,10 @@ final class RoleOperations {
 
     void setTrustPolicy(AdminRequest request) throws AdminException, RequestException {
         String document = request.document("trustPolicy");
-        entities.change(request.caller(), named.allowed(request, Role.class), role -> role.withTrustPolicy(document));
+        entities.change(request.caller(), named.allowed(request, Role.class), role -> {
+            request.expectedRevision().require(Revisions.of(role.trustPolicy()));
+            return role.withTrustPolicy(document);
+        });
     }
 
     void revokeSessions(AdminRequest request) throws AdminException, RequestException {

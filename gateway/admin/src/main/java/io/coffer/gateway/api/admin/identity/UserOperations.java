@@ -23,6 +23,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -211,7 +212,11 @@ final class UserOperations {
                 .findFirst()
                 .orElseThrow(() ->
                         AdminException.invalid("'role' must be full, operations, read-only, tenant-admin or none"));
-        entities.change(request.caller(), user, stored -> stored.withOperator(role));
+        entities.change(request.caller(), user, stored -> {
+            OperatorRole before = stored.operator();
+            request.expectedRevision().require(Revisions.of(before == OperatorRole.NONE ? "" : before.name()));
+            return stored.withOperator(role);
+        });
     }
 
     record Rebound(

@@ -7,6 +7,7 @@ import io.coffer.gateway.access.key.KeyFinding;
 import io.coffer.gateway.access.key.OwnedKey;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.json.JsonReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ final class KeyJson {
             @Meaning("The policy that limits the key.") @Nullable
             JsonNode policy,
 
+            @Meaning("The revision of that policy.") String revision,
             String expires,
             @Meaning("When it last got a new secret.") String rotated,
 
@@ -88,6 +90,7 @@ final class KeyJson {
                     owned.userName(),
                     key.name(),
                     key.policy().isEmpty() ? null : JsonReader.checkedTree(key.policy()),
+                    Revisions.of(key.policy()),
                     Times.textOrNever(key.expiresMillis()),
                     Times.textOrNever(key.rotation().millis()),
                     Times.textOrNever(key.rotation().previousUntilMillis()),

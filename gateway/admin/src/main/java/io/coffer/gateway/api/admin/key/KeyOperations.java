@@ -13,6 +13,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -92,13 +93,13 @@ final class KeyOperations {
         String warning = hasPurpose(request)
                 ? KeyBuckets.read(request, owned.account(), metadata).warning()
                 : null;
-        AccessKey changed = keys.change(
-                request.caller(),
-                owned.key(),
-                key -> key.withName(request.has("name") ? name : key.name())
-                        .withDescription(request.has("description") ? description : key.description())
-                        .withPolicy(setsPolicy ? policy : key.policy())
-                        .withExpiresMillis(request.has("expires") ? expires : key.expiresMillis()));
+        AccessKey changed = keys.change(request.caller(), owned.key(), key -> {
+            request.expectedRevision().require(Revisions.of(key.policy()));
+            return key.withName(request.has("name") ? name : key.name())
+                    .withDescription(request.has("description") ? description : key.description())
+                    .withPolicy(setsPolicy ? policy : key.policy())
+                    .withExpiresMillis(request.has("expires") ? expires : key.expiresMillis());
+        });
 
         return KeyJson.ListedKey.of(new OwnedKey(changed, owned.account(), owned.user(), owned.lastUse()), warning);
     }

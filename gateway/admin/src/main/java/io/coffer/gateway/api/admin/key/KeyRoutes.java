@@ -65,6 +65,7 @@ public final class KeyRoutes {
                                 update,
                                 "Changes only the given fields of a key. An empty string clears a field.")
                         .body(settings)
+                        .takingRevision()
                         .answers(KeyJson.ListedKey.class, keys::update),
                 route(
                                 "RotateAccessKey",

@@ -14,6 +14,7 @@ import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.feature.branding.Branding;
 import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.domain.DomainException;
@@ -30,13 +31,26 @@ public final class BrandingRoutes {
     private final AdminScopeCheck reach;
     private final StoredBranding stored;
 
+    record ClusterBranding(
+            String name,
+            String accent,
+            String logo,
+            @Meaning(Meaning.REVISION) String revision) {
+        static ClusterBranding of(Branding branding) {
+            return new ClusterBranding(branding.name(), branding.accent(), branding.logo(), branding.revision());
+        }
+    }
+
     record TenantBranding(
             String name,
             String accent,
             String logo,
+            @Meaning("The revision of these three.") String revision,
 
             @Meaning("The host names at which visitors see it before they sign in.")
-            List<String> hosts) {}
+            List<String> hosts,
+
+            @Meaning("The revision of the host names.") String hostsRevision) {}
 
     private BrandingRoutes(AdminScopeCheck reach, StoredBranding stored) {
         this.reach = reach;
@@ -56,14 +70,15 @@ public final class BrandingRoutes {
                                 "GET branding",
                                 UNSIGNED,
                                 "Shows the product name, accent colour and logo of the cluster.")
-                        .answers(Branding.class, _ -> stored.get()),
+                        .answers(ClusterBranding.class, _ -> ClusterBranding.of(stored.get())),
                 route(
                                 "PutBranding",
                                 "PUT branding",
                                 FULL,
                                 "Replaces the branding of the cluster. An omitted or empty field stands for the default.")
                         .body(parts)
-                        .does(request -> stored.set(given(request))),
+                        .takingRevision()
+                        .does(request -> stored.set(given(request), request.expectedRevision())),
                 route(
                                 "GetHostBranding",
                                 "GET branding/host",
@@ -84,7 +99,8 @@ public final class BrandingRoutes {
                                 FULL.orTenantAdmin(),
                                 "Replaces the branding of a tenant. An omitted or empty field stands for the cluster's.")
                         .body(parts)
-                        .does(request -> stored.set(own.tenant(request), given(request))),
+                        .takingRevision()
+                        .does(request -> stored.set(own.tenant(request), given(request), request.expectedRevision())),
                 route(
                                 "PutTenantHosts",
                                 "PUT tenants/{tenant}/branding/hosts",
@@ -92,6 +108,7 @@ public final class BrandingRoutes {
                                 "Replaces the host names that show a tenant's branding to visitors. 409 HostTaken if another tenant has one.")
                         .body(Field.name(
                                 "hosts", "Names such as console.example.com, separated by commas. Empty for none."))
+                        .takingRevision()
                         .does(own::replaceHosts));
     }
 
@@ -102,7 +119,8 @@ public final class BrandingRoutes {
     private TenantBranding show(AdminRequest request) throws RequestException {
         Tenant tenant = tenant(request);
         Branding own = stored.get(tenant);
-        return new TenantBranding(own.name(), own.accent(), own.logo(), stored.hostsOf(tenant));
+        List<String> hosts = stored.hostsOf(tenant);
+        return new TenantBranding(own.name(), own.accent(), own.logo(), own.revision(), hosts, Revisions.of(hosts));
     }
 
     private static Branding given(AdminRequest request) throws AdminException {
@@ -121,7 +139,7 @@ public final class BrandingRoutes {
                     names.add(DomainName.of(typed));
                 }
             }
-            stored.setHosts(tenant, names);
+            stored.setHosts(tenant, names, request.expectedRevision());
         } catch (DomainException e) {
             throw AdminException.invalid(String.valueOf(e.getMessage()));
         } catch (StoredBranding.HostsRefused e) {

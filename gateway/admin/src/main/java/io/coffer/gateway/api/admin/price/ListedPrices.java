@@ -20,7 +20,8 @@ record ListedPrices(
         String lists,
         String deletes,
         String bytesIn,
-        String bytesOut) {
+        String bytesOut,
+        @Meaning(Meaning.REVISION) String revision) {
     static ListedPrices of(PriceList list) {
         Map<String, String> policies = new TreeMap<>();
         list.policies().forEach((policy, price) -> policies.put(policy, price.toPlainString()));
@@ -35,6 +36,7 @@ record ListedPrices(
                 list.price(Item.LISTS).toPlainString(),
                 list.price(Item.DELETES).toPlainString(),
                 list.price(Item.BYTES_IN).toPlainString(),
-                list.price(Item.BYTES_OUT).toPlainString());
+                list.price(Item.BYTES_OUT).toPlainString(),
+                list.revision());
     }
 }

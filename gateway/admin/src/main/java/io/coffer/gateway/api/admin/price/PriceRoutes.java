@@ -70,6 +70,7 @@ public final class PriceRoutes {
                                 Field.name("bytesIn", "The price of one unit of incoming traffic."),
                                 Field.name("bytesOut", "The price of one unit of outgoing traffic."),
                                 FORCE)
+                        .takingRevision()
                         .answers(ListedPrices.class, routes::put),
                 route(
                                 "DeletePrices",
@@ -97,7 +98,7 @@ public final class PriceRoutes {
         // A script may repeat its call in a later month.
         if (!stored.all().contains(list)) {
             protectThePast(from, request.flag("force"));
-            stored.put(list);
+            stored.put(list, request.expectedRevision());
         }
         return ListedPrices.of(list);
     }

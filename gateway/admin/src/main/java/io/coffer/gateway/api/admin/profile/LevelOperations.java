@@ -7,6 +7,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.switches.BuiltInProfiles;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Layer;
@@ -62,7 +63,7 @@ final class LevelOperations {
     LevelSwitches replace(AdminRequest request) throws AdminException, RequestException {
         Holder holder = holders.of(request);
         Layer wanted = asked(request, holder);
-        return apply(request, holder, _ -> wanted);
+        return apply(request, holder, changes, _ -> wanted);
     }
 
     LevelSwitches change(AdminRequest request) throws AdminException, RequestException {
@@ -72,7 +73,11 @@ final class LevelOperations {
         List<String> unset = Stream.of(request.optional("unset").split(",", -1))
                 .filter(name -> !name.isBlank())
                 .toList();
-        return apply(request, holder, before -> {
+        ProfileChanges conditional = changes.onlyIf(stored -> request.expectedRevision()
+                .require(Revisions.of(stored.switches().keySet().stream()
+                        .filter(given.switches()::containsKey)
+                        .toList())));
+        return apply(request, holder, conditional, before -> {
             Layer left = setsProfile ? before.withProfile("") : before;
             for (String name : unset) {
                 if (BuiltInProfiles.has(name)) {
@@ -104,10 +109,11 @@ final class LevelOperations {
         }
     }
 
-    private LevelSwitches apply(AdminRequest request, Holder holder, UnaryOperator<Layer> change)
+    private LevelSwitches apply(
+            AdminRequest request, Holder holder, ProfileChanges writer, UnaryOperator<Layer> change)
             throws RequestException {
         Switches before = changes.show(holder).switches();
-        ProfileChanges checked = changes.checkedBy(request.check());
+        ProfileChanges checked = writer.checkedBy(request.check());
         ProfileChanges.State after = request.scope() == Scope.CLUSTER
                 ? checked.changeAsOperator(holder, change)
                 : checked.change(holder, change);

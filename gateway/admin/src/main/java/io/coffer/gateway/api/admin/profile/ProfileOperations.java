@@ -26,13 +26,15 @@ final class ProfileOperations {
             String name,
             int version,
             boolean builtIn,
-            @Meaning("The settings that it includes.") Map<String, String> switches) {
+            @Meaning("The settings that it includes.") Map<String, String> switches,
+            @Meaning(Meaning.REVISION) String revision) {
         static ListedProfile of(Profile profile) {
             return new ListedProfile(
                     profile.name(),
                     profile.version(),
                     BuiltInProfiles.has(profile.name()),
-                    profile.values().switches());
+                    profile.values().switches(),
+                    OwnProfiles.revisionOf(profile.name(), profile.version()));
         }
     }
 
@@ -81,7 +83,7 @@ final class ProfileOperations {
 
     ListedProfile define(AdminRequest request) throws AdminException, RequestException {
         return ListedProfile.of(profiles.checkedBy(request.check())
-                .define(request.path("profile"), LevelOperations.layer(request, "from")));
+                .define(request.path("profile"), LevelOperations.layer(request, "from"), request.expectedRevision()));
     }
 
     void retire(AdminRequest request) throws RequestException {

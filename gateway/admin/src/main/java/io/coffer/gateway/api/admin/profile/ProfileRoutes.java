@@ -93,6 +93,7 @@ public final class ProfileRoutes {
                                 FULL,
                                 "Defines the next version of a profile. Levels that name it without a version follow.")
                         .body(Field.name("from", "A profile whose present values it begins with."), SWITCHES)
+                        .takingRevision()
                         .answers(ProfileOperations.ListedProfile.class, profiles::define),
                 route(
                                 "RetireProfile",
@@ -130,6 +131,7 @@ public final class ProfileRoutes {
                                 SWITCHES,
                                 Field.name(
                                         "unset", "A comma-separated list of the settings to remove from this level."))
+                        .takingRevision()
                         .answers(LevelOperations.LevelSwitches.class, operations::change));
     }
 }

@@ -24,6 +24,7 @@ import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.feature.recovery.BucketPast;
 import io.coffer.gateway.feature.recovery.RecoveryException;
 import io.coffer.gateway.store.bucket.RecoveryWindows;
@@ -78,7 +79,10 @@ public final class WindowRoutes {
 
             @Meaning(
                     "The names of the routes for windows, views and rollbacks that the caller may call on this bucket.")
-            List<String> routes) {}
+            List<String> routes,
+
+            @Meaning("The revision of its present and its next length.")
+            String revision) {}
 
     record ListedView(
             String name,
@@ -139,6 +143,7 @@ public final class WindowRoutes {
                                 "Sets the recovery window. A shorter one applies only after the present length has passed. 409 NoRoomToReturn if the bytes from remote tiers would not fit.")
                         .body(Field.name("length", "A duration such as 14d, or off.")
                                 .needed())
+                        .takingRevision()
                         .answers(ShownWindow.class, routes::set),
                 Route.route(
                                 "CreateBucketView",
@@ -198,7 +203,13 @@ public final class WindowRoutes {
                 Times.textOrNever(past.state().deletedMillis()),
                 past.warning(),
                 returningBytes,
-                buckets.openRoutes(request.caller(), bucket, all));
+                buckets.openRoutes(request.caller(), bucket, all),
+                revisionOf(past));
+    }
+
+    private static String revisionOf(BucketPast past) {
+        WindowState.Shortening next = past.state().shortening();
+        return Revisions.of(past.bucket().window().lengthMillis() + (next == null ? "" : " " + next.lengthMillis()));
     }
 
     /** The last moment of a deleted bucket leaves the window before the bucket is erased, and nothing can be brought back after that. */
@@ -223,6 +234,7 @@ public final class WindowRoutes {
                     409, "BucketDeleted", "the bucket is deleted; 'coffer admin bucket undelete' brings it back");
         }
         BucketPast past = buckets.pastOf(bucket);
+        request.expectedRevision().require(revisionOf(past));
         WindowState.Shortening waiting = past.state().shortening();
         if (waiting != null && waiting.lengthMillis() == length.toMillis()) {
             return show(request, bucket, 0);

@@ -15,6 +15,7 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.link.DestinationOwners;
 import io.coffer.gateway.store.remote.Remote;
@@ -37,7 +38,9 @@ public final class DestinationRoutes {
             String bucket,
 
             @Meaning("The names of the accounts to which it belongs. A deleted account appears with its id.")
-            List<String> accounts) {}
+            List<String> accounts,
+
+            @Meaning(Meaning.REVISION) String revision) {}
 
     private DestinationRoutes(AdminScopeCheck reach, Remotes remotes, Replications replications) {
         this.remotes = remotes;
@@ -61,6 +64,7 @@ public final class DestinationRoutes {
                                 "Gives a bucket of a remote, with its objects, to accounts. The rules of other accounts then wait.")
                         .body(Field.name("accounts", "The accounts, separated by commas.")
                                 .needed())
+                        .takingRevision()
                         .does(operations::assign),
                 route(
                                 "FreeRemoteBucket",
@@ -74,7 +78,10 @@ public final class DestinationRoutes {
         List<ListedRemoteBucket> listed = new ArrayList<>();
         for (RemoteClaim claim : owners.all()) {
             listed.add(new ListedRemoteBucket(
-                    claim.remote(), claim.bucket(), reach.namesOrAll(request, claim.accounts())));
+                    claim.remote(),
+                    claim.bucket(),
+                    reach.namesOrAll(request, claim.accounts()),
+                    DestinationOwners.revisionOf(claim.accounts())));
         }
         return Page.all(listed);
     }
@@ -95,10 +102,12 @@ public final class DestinationRoutes {
                         409, "InUse", "a storage class keeps its objects in this bucket; choose another one");
             }
         }
-        if (!Set.copyOf(remotes.claims().presentOwnersOf(place)).equals(Set.copyOf(accounts))) {
+        List<String> present = remotes.claims().presentOwnersOf(place);
+        request.expectedRevision().require(DestinationOwners.revisionOf(present));
+        if (!Set.copyOf(present).equals(Set.copyOf(accounts))) {
             request.protect(Act.CHANGE_REMOTE, "remote bucket " + place, accounts);
         }
-        owners.assign(place, accounts);
+        owners.assign(place, accounts, request.expectedRevision());
     }
 
     private void free(AdminRequest request) throws AdminException, RequestException {
@@ -119,7 +128,7 @@ public final class DestinationRoutes {
                     "NoSuchRemoteBucket",
                     "no account has the bucket " + place + "; 'coffer admin remote buckets' shows the names");
         }
-        owners.assign(place, List.of());
+        owners.assign(place, List.of(), ExpectedRevision.ANY);
     }
 
     private static RemoteBucket place(AdminRequest request) throws AdminException {

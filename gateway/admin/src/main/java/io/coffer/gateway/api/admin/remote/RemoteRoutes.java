@@ -6,6 +6,7 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
@@ -23,6 +24,8 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.feature.replication.adopt.Adoption;
 import io.coffer.gateway.feature.replication.adopt.Adoptions;
 import io.coffer.gateway.store.metadata.Pages;
@@ -36,6 +39,7 @@ import io.coffer.gateway.store.tier.Tiers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The routes for remotes. A remote may be in a private network and receives the data of buckets, so only FULL operators set one. */
@@ -106,6 +110,7 @@ public final class RemoteRoutes {
                                 Field.flag(
                                         "allowUnencrypted",
                                         "Whether it gets replicas although it does not encrypt them. Default: false."))
+                        .takingRevision()
                         .does(operations::put),
                 route(
                                 "DeleteRemote",
@@ -145,10 +150,12 @@ public final class RemoteRoutes {
                         .anyMatch(request::has)) {
             throw ofPair();
         }
-        Remote before = remotes.all().stream()
+        Optional<Remote> stored = remotes.all().stream()
                 .filter(remote -> remote.name().equals(name))
-                .findFirst()
-                .orElse(new Remote(name, "", "us-east-1", false, "", List.of(), 0, "", ""));
+                .findFirst();
+        ExpectedRevision expected = request.expectedRevision();
+        expected.require(Revisions.of(stored.map(Remote::sealed).orElse("")));
+        Remote before = stored.orElse(new Remote(name, "", "us-east-1", false, "", List.of(), 0, "", ""));
         Remote given = new Remote(
                 name,
                 text(request, "endpoint", before.endpoint()).replaceFirst("/$", ""),
@@ -194,7 +201,15 @@ public final class RemoteRoutes {
             requireSameStore(remote);
         }
         if (request.check().isProtected()) {
-            remotes.put(remote);
+            try {
+                // The members that were not given are those from before the test.
+                remotes.put(remote, stored::equals);
+            } catch (RefusedException e) {
+                if (e.refusal() == Refusal.STALE_EPOCH && expected.isGiven()) {
+                    throw expected.refusal();
+                }
+                throw e;
+            }
         }
     }
 

@@ -83,7 +83,9 @@ public final class ReplicationRoutes {
             List<String> warnings,
 
             @Meaning("The calls that it could not try, with the reasons.")
-            List<String> unchecked) {}
+            List<String> unchecked,
+
+            @Meaning("The revision of its rules.") String revision) {}
 
     record FailedVersion(
             @Meaning("Empty for a caller who may not list the bucket.")
@@ -154,6 +156,7 @@ public final class ReplicationRoutes {
                                 Field.name("destination", "REMOTE/BUCKET, or a bucket of this cluster.")
                                         .needed(),
                                 Field.name("prefix", "Default: all keys."))
+                        .takingRevision()
                         .does(operations::start),
                 route(
                                 "StopReplication",
@@ -211,7 +214,8 @@ public final class ReplicationRoutes {
                         FailedVersion.of(status.failed(), withKeys),
                         status.moreFailed(),
                         FormerMirrors.reworded(status.destination().trial().warnings()),
-                        status.destination().trial().unchecked()))
+                        status.destination().trial().unchecked(),
+                        Replications.revisionOf(status.destination())))
                 .toList();
     }
 
@@ -243,7 +247,8 @@ public final class ReplicationRoutes {
         if (prefix.getBytes(StandardCharsets.UTF_8).length > Keys.MAX_BYTES) {
             throw AdminException.invalid("the prefix must have at most " + Keys.MAX_BYTES + " bytes");
         }
-        replications.set(bucket, to, List.of(ReplicationRule.ofAll(to.toString(), prefix)), request.check());
+        List<ReplicationRule> rules = List.of(ReplicationRule.ofAll(to.toString(), prefix));
+        replications.set(bucket, to, rules, request.expectedRevision(), request.check());
     }
 
     /** Reads the name of a bucket of a remote or of this cluster. */

@@ -12,6 +12,7 @@ import io.coffer.gateway.api.admin.language.Language;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.switches.Switch;
@@ -52,7 +53,7 @@ public final class AdminRequest {
     private final Map<String, String> notes = new LinkedHashMap<>();
 
     /**
-     * Refuses a body that does not fit the route.
+     * Refuses a body or a revision that does not fit the route.
      *
      * @param caller null on a route that needs no signature
      * @param segments the segments of the decoded path after {@code /v1}
@@ -74,6 +75,9 @@ public final class AdminRequest {
         this.http = http;
         this.browser = browser;
         this.body = route.body().isEmpty() ? JsonMapper.shared().createObjectNode() : parse(route, body);
+        if (!route.takesRevision() && http.headers().contains(ExpectedRevision.HEADER)) {
+            throw AdminException.invalid("this route takes no revision: omit the header " + ExpectedRevision.HEADER);
+        }
     }
 
     private static JsonNode parse(Route route, String text) throws AdminException {
@@ -97,8 +101,8 @@ public final class AdminRequest {
         }
         List<String> names = route.body().stream().map(Field::name).toList();
         for (String name : object.propertyNames()) {
-            // A misspelt member would silently get its default.
-            if (!names.contains(name)) {
+            // A misspelt member would silently get its default. But a client may send an answer back with its revision.
+            if (!names.contains(name) && !(route.takesRevision() && name.equals("revision"))) {
                 throw AdminException.invalid("there is no field '" + name + "'; there are " + String.join(", ", names));
             }
         }
@@ -186,6 +190,10 @@ public final class AdminRequest {
     /** The request as its signature was checked, for decisions that S3's rules take. */
     public Request signed() {
         return http;
+    }
+
+    public ExpectedRevision expectedRevision() {
+        return ExpectedRevision.of(http.headers());
     }
 
     public Language language() {

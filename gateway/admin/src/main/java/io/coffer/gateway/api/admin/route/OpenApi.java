@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.route;
 
+import io.coffer.gateway.core.header.ExpectedRevision;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
@@ -75,6 +76,11 @@ public final class OpenApi {
         }
         for (Field field : route.query()) {
             parameter(operation, field.name(), "query", field.required()).set("schema", Schemas.of(field));
+        }
+        if (route.takesRevision()) {
+            parameter(operation, ExpectedRevision.HEADER, "header", false)
+                    .put("description", "The revision to replace, or none. 412 PreconditionFailed if another is stored.")
+                    .set("schema", Schemas.typed("string"));
         }
         if (!route.body().isEmpty()) {
             content(operation.putObject("requestBody").put("required", true), body(route));

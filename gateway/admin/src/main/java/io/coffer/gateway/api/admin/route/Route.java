@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.route;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the call's name in the audit log and the OpenAPI document
  * @param pattern the segments behind {@code /v1}; one in braces is a parameter
  * @param changes whether it changes anything; every such call is audited
+ * @param takesRevision whether it can be made conditional with an {@link ExpectedRevision}
  */
 public record Route(
         String name,
@@ -21,6 +23,7 @@ public record Route(
         List<String> pattern,
         Access access,
         boolean changes,
+        boolean takesRevision,
         String summary,
         List<Field> query,
         List<Field> body,
@@ -101,6 +104,7 @@ public record Route(
         private final List<Field> query = new ArrayList<>();
         private final List<Field> body = new ArrayList<>();
         private boolean changes;
+        private boolean takesRevision;
 
         private Builder(String name, String request, Access access, String summary) {
             int space = request.indexOf(' ');
@@ -115,6 +119,12 @@ public record Route(
         /** For a POST that only asks something. */
         public Builder changingNothing() {
             changes = false;
+            return this;
+        }
+
+        /** For a route that replaces a document. Its operation must compare {@link AdminRequest#expectedRevision}. */
+        public Builder takingRevision() {
+            takesRevision = true;
             return this;
         }
 
@@ -177,6 +187,7 @@ public record Route(
                     pattern,
                     access,
                     changes,
+                    takesRevision,
                     summary,
                     List.copyOf(query),
                     List.copyOf(body),

@@ -14,6 +14,8 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.store.kms.BuiltInKey;
 import io.coffer.gateway.store.kms.KeyStore;
@@ -24,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +66,9 @@ final class MasterKeyOperations {
             String rootKey,
 
             @Meaning("Names of accounts with commas between them, every-account, or anybody.")
-            String users) {
+            String users,
+
+            @Meaning("The revision of its users.") String revision) {
         static ListedMasterKey of(MasterKey key, Map<AccountId, String> names) {
             return new ListedMasterKey(
                     key.id().toString(),
@@ -80,7 +85,8 @@ final class MasterKeyOperations {
                                     .map(MasterKey.Version::root)
                                     .distinct()
                                     .toList()),
-                    users(key, names));
+                    users(key, names),
+                    revisionOf(key.users()));
         }
 
         private static String users(MasterKey key, Map<AccountId, String> names) {
@@ -178,12 +184,30 @@ final class MasterKeyOperations {
     ListedMasterKey share(AdminRequest request) throws AdminException, RefusedException, RequestException {
         UUID id = id(request);
         KeyUsers users = users(request, request.optional("users"));
+        ExpectedRevision expected = request.expectedRevision();
         for (MasterKey key : keys.keys()) {
-            if (key.id().equals(id) && !BuiltInKey.isInternal(key) && !users.includes(key.users())) {
-                protect(request, key);
+            if (key.id().equals(id) && !BuiltInKey.isInternal(key)) {
+                expected.require(revisionOf(key.users()));
+                if (!users.includes(key.users())) {
+                    protect(request, key);
+                }
             }
         }
-        return told(request, () -> keys.setUsers(id, users, request.check().isProtected()));
+        boolean mayWithdraw = request.check().isProtected();
+        Predicate<KeyUsers> replaces =
+                stored -> expected.matches(revisionOf(stored)) && (mayWithdraw || users.includes(stored));
+        ListedMasterKey changed = told(request, () -> keys.setUsers(id, users, replaces));
+        if (!changed.revision().equals(revisionOf(users))) {
+            expected.require(changed.revision());
+        }
+        return changed;
+    }
+
+    private static String revisionOf(KeyUsers users) {
+        Stream<String> accounts =
+                users.accounts().stream().map(AccountId::value).sorted();
+        return Revisions.of(
+                Stream.concat(Stream.of(users.scope().name()), accounts).toList());
     }
 
     private KeyUsers users(AdminRequest request, String text)

@@ -18,6 +18,7 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.feature.durability.SmallClassNotes;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
@@ -150,6 +151,9 @@ final class ProtectionOperations {
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = find(map, typed);
         requirePossible(map, policy);
+        DefaultPoliciesReply stored = protections.defaults();
+        String before = account == null ? stored.cluster() : stored.accounts().getOrDefault(account, "");
+        request.expectedRevision().require(Revisions.of(before));
         metadata.submit(new ProtectionCommand.SetDefaultPolicy(account, policy.name()));
         protections.awaitVolumes(policy.name());
     }

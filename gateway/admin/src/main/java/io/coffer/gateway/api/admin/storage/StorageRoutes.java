@@ -186,6 +186,7 @@ public final class StorageRoutes {
                                 Field.name("policy", "A protection policy or a scheme.")
                                         .needed(),
                                 account)
+                        .takingRevision()
                         .does(protection::setDefault),
                 route(
                                 "DeleteDefaultProtection",
@@ -223,6 +224,7 @@ public final class StorageRoutes {
                                 "Replaces the list of other accounts that may use a key. 409 BuiltInKey for the key of SSE-S3.")
                         .body(Field.name(
                                 "users", "Accounts with commas between them, every-account, anybody, or nothing."))
+                        .takingRevision()
                         .answers(MasterKeyOperations.ListedMasterKey.class, keys::share),
                 route("EnableMasterKey", "POST kms/keys/{keyId}/enable", FULL, "Enables a key.")
                         .does(keys::enable),

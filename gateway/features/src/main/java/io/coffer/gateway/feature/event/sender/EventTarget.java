@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.event.sender;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coffer.gateway.core.header.Revisions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +50,11 @@ public record EventTarget(
     EventTarget withWarning(String text) {
         return new EventTarget(
                 id, kind, url, format, accounts, sealed, setsAside, text, timeoutMillis, certificateExpiresMillis);
+    }
+
+    /** The sealed secrets differ each time that the target is set, and tell nothing. */
+    public String revision() {
+        return Revisions.of(sealed);
     }
 
     public Duration timeout() {

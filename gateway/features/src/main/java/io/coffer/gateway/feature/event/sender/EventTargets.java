@@ -5,6 +5,8 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.metadata.Resealer;
@@ -69,6 +71,12 @@ public final class EventTargets {
      * @throws IllegalArgumentException with the cause, if the definition is wrong or there are too many targets
      */
     public Stored put(TargetId id, TargetDefinition given) throws RefusedException, RequestException {
+        return put(id, given, ExpectedRevision.ANY);
+    }
+
+    /** The same in the place of one revision. */
+    public Stored put(TargetId id, TargetDefinition given, ExpectedRevision expected)
+            throws RefusedException, RequestException {
         given.check(id.name());
         TargetSecrets secrets = given.secrets().completed(random);
         TargetUrl url = TargetUrl.parse(secrets.url());
@@ -92,6 +100,11 @@ public final class EventTargets {
                 secrets.hasCertificate() ? expiryOf(secrets) : 0);
         int most = id.belongsToCluster() ? MAX_OF_CLUSTER : MAX_OF_ACCOUNT;
         value(id.account()).update(targets -> {
+            expected.require(targets.stream()
+                    .filter(old -> old.id().equals(id))
+                    .map(EventTarget::revision)
+                    .findFirst()
+                    .orElse(Revisions.NONE));
             List<EventTarget> next = Stream.concat(without(targets, id).stream(), Stream.of(target))
                     .sorted(Comparator.comparing(one -> one.id().name()))
                     .toList();

@@ -10,6 +10,8 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.store.metadata.Pages;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClaim;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -87,9 +90,18 @@ public record DestinationOwners(OwnSite site) {
     }
 
     /** @param accounts the ids of the only owners from now on; none to free the bucket */
-    public void assign(RemoteBucket place, List<String> accounts) throws RequestException {
+    public void assign(RemoteBucket place, List<String> accounts, ExpectedRevision expected) throws RequestException {
         prepare();
-        claims().change(place, _ -> accounts);
+        List<String> owners =
+                claims().change(place, before -> expected.matches(revisionOf(before)) ? accounts : before);
+        if (!Set.copyOf(owners).equals(Set.copyOf(accounts))) {
+            throw expected.refusal();
+        }
+    }
+
+    /** The revision of the owners of one bucket. */
+    public static String revisionOf(List<String> owners) {
+        return Revisions.of(owners.stream().distinct().sorted().toList());
     }
 
     public List<RemoteClaim> all() throws RequestException {

@@ -28,6 +28,11 @@ public final class Buckets {
         return bucket;
     }
 
+    /** The bucket as it is now, because a request has found its bucket before it read its body. */
+    public Bucket again(Bucket bucket) throws RequestException {
+        return metadata.again(bucket);
+    }
+
     /** AccessDenied when the source of a copy isn't whose the client expects. */
     static void checkSourceOwner(Bucket source, Request request) throws RequestException {
         checkOwner(source, request.headers().first(EXPECTED_SOURCE_OWNER));

@@ -23,6 +23,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.EncryptionHeaders.Wish;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.header.Keep;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.core.header.TagSet;
@@ -85,6 +86,7 @@ public record NewObjects(
             return of(request, bucket, given, condition);
         }
         request.permit().check(current);
+        requireRevision(request, current);
         ObjectAttributes former = current.attributes();
         ObjectAttributes described =
                 keep == Keep.ALL ? continued(request, bucket, former, given) : classes.assign(request, bucket, given);
@@ -101,6 +103,14 @@ public record NewObjects(
             requireNotDenied(request, object, current);
         }
         return object;
+    }
+
+    /** With {@code If-Match}, the write is pinned to this version, which makes the comparison atomic. */
+    private static void requireRevision(Request request, ObjectVersion current) throws RequestException {
+        ExpectedRevision expected = ExpectedRevision.of(request.headers());
+        if (expected.isGiven()) {
+            expected.require(VersionRevisions.ofMetadata(current.etag(), current.attributes()));
+        }
     }
 
     /** A request may name the encryption that it keeps, because many policies refuse a write that names none. */
@@ -180,7 +190,7 @@ public record NewObjects(
         return attributes.forOtherBytes().userMetadata();
     }
 
-    private static Map<String, String> lastingHeaders(ObjectAttributes attributes) {
+    static Map<String, String> lastingHeaders(ObjectAttributes attributes) {
         Map<String, String> headers =
                 new HashMap<>(ClassMark.NONE.onto(attributes, "").headers());
         headers.keySet()
@@ -208,6 +218,7 @@ public record NewObjects(
             return condition;
         }
         request.permit().check(current);
+        requireRevision(request, current);
         ObjectAttributes now = current.attributes();
         ObjectAttributes kept = upload.attributes();
         boolean sameProtection = now.tags().equals(kept.tags())

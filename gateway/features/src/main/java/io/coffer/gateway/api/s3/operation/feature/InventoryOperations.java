@@ -11,6 +11,8 @@ import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.api.s3.operation.bucket.ConfigurationOperation;
 import io.coffer.gateway.api.s3.operation.bucket.ConfigurationTable.Row;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.InventoryConfiguration;
@@ -66,12 +68,12 @@ public final class InventoryOperations {
 
     /** All inventories of a bucket fit on one page. */
     private S3Response list(Bucket bucket, Request request) throws RequestException {
+        List<Inventory> all = inventories.of(bucket);
         return S3Response.xml(
                 OK,
-                Headers.EMPTY,
-                InventoryConfiguration.toXml(inventories.of(bucket).stream()
-                        .map(Inventory::configuration)
-                        .toList()));
+                Headers.of(Revisions.HEADER, Inventories.revisionOf(all)),
+                InventoryConfiguration.toXml(
+                        all.stream().map(Inventory::configuration).toList()));
     }
 
     private S3Response get(Bucket bucket, Request request) throws RequestException {
@@ -82,13 +84,13 @@ public final class InventoryOperations {
     }
 
     private S3Response put(Bucket bucket, Request request) throws RequestException, IOException {
-        inventories.put(bucket, InventoryConfiguration.parse(Documents.readRequired(request), id(request)), request);
-        return S3Response.empty(NO_CONTENT, Headers.EMPTY);
+        InventoryConfiguration asked = InventoryConfiguration.parse(Documents.readRequired(request), id(request));
+        return S3Response.empty(NO_CONTENT, Headers.of(Revisions.HEADER, inventories.put(bucket, asked, request)));
     }
 
     private S3Response delete(Bucket bucket, Request request) throws RequestException {
-        inventories.remove(bucket, id(request));
-        return S3Response.empty(NO_CONTENT, Headers.EMPTY);
+        String revision = inventories.remove(bucket, id(request), ExpectedRevision.of(request.headers()));
+        return S3Response.empty(NO_CONTENT, Headers.of(Revisions.HEADER, revision));
     }
 
     private static String id(Request request) {

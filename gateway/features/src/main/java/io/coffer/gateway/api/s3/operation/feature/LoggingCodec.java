@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.bucket.ConfigurationCodec;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
 import io.coffer.gateway.feature.accesslog.LogConfigurations;
 import java.nio.ByteBuffer;
@@ -26,7 +27,7 @@ record LoggingCodec(LogConfigurations logs) implements ConfigurationCodec<Option
         if (asked.isPresent()) {
             logs.put(bucket, asked.get(), request);
         } else {
-            logs.switchOff(bucket);
+            logs.switchOff(bucket, ExpectedRevision.of(request.headers()));
         }
     }
 

@@ -7,6 +7,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.NotificationConfiguration;
 import io.coffer.gateway.feature.event.Notifications;
 import java.nio.ByteBuffer;
+import java.util.UUID;
 
 /** The rules for the events of a bucket. Every bucket has this configuration, and an empty one switches its events off. */
 record NotificationCodec(Notifications notifications) implements ConfigurationCodec<NotificationConfiguration> {
@@ -14,7 +15,9 @@ record NotificationCodec(Notifications notifications) implements ConfigurationCo
 
     @Override
     public NotificationConfiguration parse(ByteBuffer document, Request request) throws RequestException {
-        return NotificationConfiguration.parse(document);
+        return new NotificationConfiguration(NotificationConfiguration.parse(document).rules().stream()
+                .map(rule -> rule.id().isEmpty() ? rule.withId(UUID.randomUUID().toString()) : rule)
+                .toList());
     }
 
     @Override

@@ -2,17 +2,16 @@ package io.coffer.gateway.api.s3.operation.feature;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
-import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.api.s3.operation.bucket.RemovableCodec;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.xml.ReplicationConfiguration;
 import io.coffer.gateway.feature.replication.ReplicationPermissions;
 import io.coffer.gateway.feature.replication.Replications;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +25,7 @@ record ReplicationCodec(Replications replications, S3Acts acts) implements Remov
 
     @Override
     public @Nullable ReplicationConfiguration find(Bucket bucket) throws RequestException {
-        List<ReplicationDestination> destinations = replications.of(bucket).configured().stream()
-                .filter(one -> !one.bucket().isPaired())
-                .toList();
-        Map<RemoteBucket, List<ReplicationRule>> rules = new LinkedHashMap<>();
-        destinations.forEach(destination -> rules.put(destination.bucket(), destination.rules()));
-        return rules.isEmpty()
-                ? null
-                : new ReplicationConfiguration(destinations.getFirst().role(), rules);
+        return Replications.configurationOf(replications.of(bucket), to -> !to.isPaired());
     }
 
     @Override
@@ -50,7 +42,7 @@ record ReplicationCodec(Replications replications, S3Acts acts) implements Remov
     @Override
     public void remove(Bucket bucket, Request request) throws RequestException {
         acts.run("DeleteBucketReplication", request, check -> {
-            replications.removeAll(bucket, check);
+            replications.removeAll(bucket, ExpectedRevision.of(request.headers()), check);
             return bucket;
         });
     }

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.encryption.BucketEncryption;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.xml.EncryptionConfiguration;
 import io.coffer.gateway.store.bucket.BucketService;
 import java.nio.ByteBuffer;
@@ -25,6 +26,13 @@ record BucketEncryptionCodec(ObjectEncryption encryption, BucketService changes)
     @Override
     public @Nullable BucketEncryption find(Bucket bucket) throws RequestException {
         return encryption.of(bucket).orElse(null);
+    }
+
+    /** The store's default is no part of the revision. */
+    @Override
+    public String revisionIn(Bucket bucket, @Nullable BucketEncryption found) {
+        BucketEncryption stored = bucket.settings().encryption();
+        return stored == null ? Revisions.NONE : revision(stored);
     }
 
     @Override

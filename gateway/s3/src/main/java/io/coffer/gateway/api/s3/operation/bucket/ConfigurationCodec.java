@@ -3,6 +3,8 @@ package io.coffer.gateway.api.s3.operation.bucket;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.http.Headers;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +23,23 @@ public interface ConfigurationCodec<T> {
     @Nullable
     T find(Bucket bucket) throws RequestException;
 
-    /** Lets it hold for a bucket, in the place of what was there before. */
+    /**
+     * Lets it hold for a bucket, in the place of what was there before. If the request has an {@link ExpectedRevision}, this bucket's configuration has that
+     * revision, and the write must fail if the configuration has changed since.
+     */
     void put(Bucket bucket, T asked, Request request) throws RequestException;
 
     ByteBuffer toXml(T found);
+
+    /** The revision of a configuration that is stored as it is given. */
+    default String revision(T stored) {
+        return Revisions.of(toXml(stored));
+    }
+
+    /** @param found the result of {@link #find} */
+    default String revisionIn(Bucket bucket, @Nullable T found) {
+        return found == null ? Revisions.NONE : revision(found);
+    }
 
     /** Headers that say a part of it. */
     default Headers headers(T told) {

@@ -8,6 +8,8 @@ import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import java.io.IOException;
@@ -52,9 +54,20 @@ public final class ConfigurationTable {
      */
     public <T> Entry<T> removable(String subresource, RemovableCodec<T> codec, String deletion, String action) {
         return entry(subresource, codec).add("DELETE", deletion, action, BodyPolicy.NONE, (bucket, request) -> {
-            codec.remove(bucket, request);
+            codec.remove(unchanged(bucket, codec, request), request);
             return S3Response.empty(NO_CONTENT, Headers.EMPTY);
         });
+    }
+
+    /** The bucket to write to. PreconditionFailed if the request expects another revision of its configuration. */
+    private <T> Bucket unchanged(Bucket named, ConfigurationCodec<T> codec, Request request) throws RequestException {
+        ExpectedRevision expected = ExpectedRevision.of(request.headers());
+        if (!expected.isGiven()) {
+            return named;
+        }
+        Bucket bucket = buckets.again(named);
+        expected.require(codec.revisionIn(bucket, codec.find(bucket)));
+        return bucket;
     }
 
     /** How a document is read: whether the client has to promise what is in it. */
@@ -81,7 +94,7 @@ public final class ConfigurationTable {
                     throw new RequestException(missing == null ? RequestError.NO_SUCH_CONFIGURATION : missing)
                             .with("BucketName", bucket.name());
                 }
-                return S3Response.xml(OK, codec.headers(found), codec.toXml(found));
+                return S3Response.xml(OK, headers(found, codec.revisionIn(bucket, found)), codec.toXml(found));
             });
         }
 
@@ -92,8 +105,8 @@ public final class ConfigurationTable {
         public Entry<T> put(String name, String action, Reading document, int maxBytes, int status) {
             return add("PUT", name, action, BodyPolicy.document(maxBytes), (bucket, request) -> {
                 T asked = codec.parse(document.of(request), request);
-                codec.put(bucket, asked, request);
-                return S3Response.empty(status, codec.headers(asked));
+                codec.put(unchanged(bucket, codec, request), asked, request);
+                return S3Response.empty(status, headers(asked, codec.revision(asked)));
             });
         }
 
@@ -101,6 +114,13 @@ public final class ConfigurationTable {
         public Entry<T> but(String limits) {
             rows.add(new Row(rows.removeLast().operation(), limits));
             return this;
+        }
+
+        private Headers headers(T told, String revision) {
+            return new Headers.Builder()
+                    .addAll(codec.headers(told))
+                    .add(Revisions.HEADER, revision)
+                    .build();
         }
 
         private Entry<T> add(

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.xml.CorsConfiguration;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.BucketDocuments;
@@ -24,12 +25,12 @@ record CorsCodec(BucketDocuments documents, BucketService changes) implements Re
 
     @Override
     public void put(Bucket bucket, CorsConfiguration asked, Request request) throws RequestException {
-        changes.put(bucket, DocumentKind.CORS, asked.toStoredXml());
+        changes.store(bucket, DocumentKind.CORS, asked.toStoredXml(), ExpectedRevision.of(request.headers()));
     }
 
     @Override
     public void remove(Bucket bucket, Request request) throws RequestException {
-        changes.remove(bucket, DocumentKind.CORS);
+        changes.store(bucket, DocumentKind.CORS, null, ExpectedRevision.of(request.headers()));
     }
 
     @Override

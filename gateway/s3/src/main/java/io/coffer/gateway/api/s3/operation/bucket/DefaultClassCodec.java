@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.NewObjectClasses;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.core.xml.DefaultStorageClassConfiguration;
 import io.coffer.gateway.store.bucket.BucketService;
@@ -26,13 +27,13 @@ record DefaultClassCodec(NewObjectClasses classes, BucketService changes)
     @Override
     public void put(Bucket bucket, DefaultStorageClassConfiguration asked, Request request) throws RequestException {
         if (asked.name().equals(StorageClasses.STANDARD)) {
-            changes.remove(bucket, DocumentKind.DEFAULT_STORAGE_CLASS);
+            changes.store(bucket, DocumentKind.DEFAULT_STORAGE_CLASS, null, ExpectedRevision.of(request.headers()));
             return;
         }
         if (!StorageClasses.isLabel(asked.name())) {
             classes.catalog().require(bucket, asked.name());
         }
-        changes.put(bucket, DocumentKind.DEFAULT_STORAGE_CLASS, asked.toXml());
+        changes.store(bucket, DocumentKind.DEFAULT_STORAGE_CLASS, asked.toXml(), ExpectedRevision.of(request.headers()));
     }
 
     @Override

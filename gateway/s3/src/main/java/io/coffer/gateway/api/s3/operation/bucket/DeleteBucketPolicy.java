@@ -7,7 +7,6 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.bucket.BucketService;
 import java.util.Set;
@@ -19,8 +18,6 @@ public final class DeleteBucketPolicy implements Operation {
             Route.of("DELETE", Route.Kind.BUCKET, "policy"),
             Set.of("s3:DeleteBucketPolicy"),
             BodyPolicy.NONE);
-
-    private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
     private final BucketService changes;
@@ -37,7 +34,6 @@ public final class DeleteBucketPolicy implements Operation {
 
     @Override
     public S3Response handle(Request request) throws RequestException {
-        Policies.store(changes, request, Policies.ownersBucket(buckets, request), null);
-        return S3Response.empty(NO_CONTENT, Headers.EMPTY);
+        return Policies.store(changes, request, Policies.ownersBucket(buckets, request), null);
     }
 }

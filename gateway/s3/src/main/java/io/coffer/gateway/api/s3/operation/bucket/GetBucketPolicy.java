@@ -8,10 +8,11 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.metadata.BucketDocuments;
+import java.nio.ByteBuffer;
 import java.util.Set;
 
 /** Returns a bucket's policy as it was written. Only the owner may read it. */
@@ -38,7 +39,8 @@ public final class GetBucketPolicy implements Operation {
     @Override
     public S3Response handle(Request request) throws RequestException {
         Bucket bucket = Policies.ownersBucket(buckets, request);
-        BucketPolicy policy = Policies.required(bucket, documents);
-        return S3Response.xml(200, Headers.of("Content-Type", "application/json"), policy.toBytes());
+        ByteBuffer policy = Policies.required(bucket, documents).toBytes();
+        return S3Response.xml(
+                200, Headers.of("Content-Type", "application/json", Revisions.HEADER, Revisions.of(policy)), policy);
     }
 }

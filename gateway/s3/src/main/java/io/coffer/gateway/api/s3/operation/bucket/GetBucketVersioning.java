@@ -9,10 +9,12 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.VersioningConfiguration;
 import io.coffer.gateway.store.bucket.BucketService;
+import java.nio.ByteBuffer;
 import java.util.Set;
 
 /** Returns a bucket's versioning state. A change in progress is finished first, so the state is in effect. */
@@ -40,7 +42,11 @@ public final class GetBucketVersioning implements Operation {
     public S3Response handle(Request request) throws RequestException {
         Bucket bucket = buckets.of(request);
         changes.settle(bucket);
-        return S3Response.xml(
-                200, Headers.EMPTY, new VersioningConfiguration(bucket.versioning(), MfaDelete.isOn(bucket)).toXml());
+        ByteBuffer document = documentOf(bucket);
+        return S3Response.xml(200, Headers.of(Revisions.HEADER, Revisions.of(document)), document);
+    }
+
+    static ByteBuffer documentOf(Bucket bucket) {
+        return new VersioningConfiguration(bucket.versioning(), MfaDelete.isOn(bucket)).toXml();
     }
 }

@@ -8,6 +8,8 @@ import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.LifecycleDocument;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.core.header.TransitionMinimum;
 import io.coffer.gateway.core.http.Headers;
@@ -18,6 +20,7 @@ import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.tier.ClassCatalog;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +61,7 @@ record LifecycleRulesCodec(
             }
             classes.require(bucket, name);
         }
-        changes.put(bucket, DocumentKind.LIFECYCLE, LifecycleDocument.write(asked));
+        changes.store(bucket, DocumentKind.LIFECYCLE, LifecycleDocument.write(asked), ExpectedRevision.of(request.headers()));
     }
 
     private static boolean removesCurrentVersions(LifecycleRule rule) {
@@ -67,12 +70,17 @@ record LifecycleRulesCodec(
 
     @Override
     public void remove(Bucket bucket, Request request) throws RequestException {
-        changes.remove(bucket, DocumentKind.LIFECYCLE);
+        changes.store(bucket, DocumentKind.LIFECYCLE, null, ExpectedRevision.of(request.headers()));
     }
 
     @Override
     public ByteBuffer toXml(LifecycleRules found) {
         return new LifecycleConfiguration(found.rules()).toXml();
+    }
+
+    @Override
+    public String revision(LifecycleRules stored) {
+        return Revisions.of(List.of(Revisions.of(toXml(stored)), Boolean.toString(stored.minimumVaries())));
     }
 
     @Override

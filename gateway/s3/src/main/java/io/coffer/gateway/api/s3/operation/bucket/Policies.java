@@ -1,24 +1,26 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.header.WriteConditions;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
+import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that the operations on bucket policies share. */
 final class Policies {
+    private static final int NO_CONTENT = 204;
+
     private Policies() {}
 
     /** The bucket of a request whose sender owns it: others are refused even where the policy itself allows them. */
@@ -34,30 +36,20 @@ final class Policies {
         return bucket;
     }
 
-    /** Replaces the policy, or removes it if the content is null. PreconditionFailed if the request names another revision. */
-    static void store(BucketService changes, Request request, Bucket bucket, @Nullable ByteBuffer content)
+    /** Replaces the policy, or removes it if the content is null. PreconditionFailed if the request expects another revision. */
+    static S3Response store(BucketService changes, Request request, Bucket bucket, @Nullable ByteBuffer content)
             throws RequestException {
-        String revision = request.headers().first(WriteConditions.IF_POLICY_REVISION);
-        if (revision != null) {
-            replace(changes, bucket, content, revision);
-        } else if (content != null) {
-            changes.put(bucket, DocumentKind.POLICY, content);
+        Headers revision = Headers.of(Revisions.HEADER, Revisions.of(content));
+        ExpectedRevision expected = ExpectedRevision.of(request.headers());
+        if (expected.isGiven()) {
+            changes.change(bucket, DocumentKind.POLICY, before -> {
+                expected.require(Revisions.of(before));
+                return content;
+            });
         } else {
-            changes.remove(bucket, DocumentKind.POLICY);
+            changes.store(bucket, DocumentKind.POLICY, content, expected);
         }
-    }
-
-    private static void replace(BucketService changes, Bucket bucket, @Nullable ByteBuffer content, String revision)
-            throws RequestException {
-        RequestException failed = WriteConditions.failed(WriteConditions.IF_POLICY_REVISION);
-        if (!revision.matches("[0-9]{1,18}")) {
-            throw failed;
-        }
-        try {
-            changes.replace(bucket, DocumentKind.POLICY, content, Long.parseLong(revision));
-        } catch (RefusedException e) {
-            throw e.refusal() == Refusal.STALE_EPOCH ? failed : Refusals.toS3(e);
-        }
+        return S3Response.empty(NO_CONTENT, revision);
     }
 
     /** NoSuchBucketPolicy. */

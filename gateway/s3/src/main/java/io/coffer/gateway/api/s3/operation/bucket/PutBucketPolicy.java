@@ -13,7 +13,6 @@ import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.policy.MinioDialect;
 import io.coffer.gateway.core.policy.PrincipalName;
@@ -34,8 +33,6 @@ public final class PutBucketPolicy implements Operation {
             Route.of("PUT", Route.Kind.BUCKET, "policy"),
             Set.of("s3:PutBucketPolicy"),
             BodyPolicy.document(MAX_BYTES));
-
-    private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
     private final BucketService changes;
@@ -67,8 +64,7 @@ public final class PutBucketPolicy implements Operation {
         Bucket bucket = Policies.ownersBucket(buckets, request);
         if (MinioDialect.meansNoPolicy(
                 StandardCharsets.UTF_8.decode(document.duplicate()).toString())) {
-            Policies.store(changes, request, bucket, null);
-            return S3Response.empty(NO_CONTENT, Headers.EMPTY);
+            return Policies.store(changes, request, bucket, null);
         }
         BucketPolicy policy = BucketPolicy.parse(document, bucket);
         KnownAccounts.Now known = accounts.now();
@@ -84,8 +80,8 @@ public final class PutBucketPolicy implements Operation {
                     .because(
                             "the policy is public, and a public-access block (BlockPublicPolicy) or s3.public-access forbids that");
         }
-        Policies.store(changes, request, bucket, policy.toBytes());
+        S3Response stored = Policies.store(changes, request, bucket, policy.toBytes());
         principals.afterStoring(bucket, policy);
-        return S3Response.empty(NO_CONTENT, Headers.EMPTY);
+        return stored;
     }
 }

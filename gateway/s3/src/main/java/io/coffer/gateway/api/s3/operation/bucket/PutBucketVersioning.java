@@ -16,6 +16,8 @@ import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.VersioningConfiguration;
@@ -58,6 +60,10 @@ public final class PutBucketVersioning implements Operation {
     public S3Response handle(Request request) throws RequestException, IOException {
         VersioningConfiguration asked = VersioningConfiguration.parse(Documents.readRequired(request));
         Bucket bucket = buckets.of(request);
+        ExpectedRevision expected = ExpectedRevision.of(request.headers());
+        if (expected.isGiven()) {
+            expected.require(Revisions.of(GetBucketVersioning.documentOf(buckets.again(bucket))));
+        }
         if (asked.versioning() != Versioning.ENABLED
                 && !Subscriptions.of(documents, bucket)
                         .replication()

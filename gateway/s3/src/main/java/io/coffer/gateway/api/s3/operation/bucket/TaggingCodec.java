@@ -4,6 +4,8 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.xml.Tagging;
 import io.coffer.gateway.store.bucket.BucketService;
@@ -28,17 +30,22 @@ record TaggingCodec(BucketDocuments documents, BucketService changes) implements
         if (asked.tags().tags().isEmpty()) {
             remove(bucket, request);
         } else {
-            changes.put(bucket, DocumentKind.TAGGING, asked.toXml());
+            changes.store(bucket, DocumentKind.TAGGING, asked.toXml(), ExpectedRevision.of(request.headers()));
         }
     }
 
     @Override
     public void remove(Bucket bucket, Request request) throws RequestException {
-        changes.remove(bucket, DocumentKind.TAGGING);
+        changes.store(bucket, DocumentKind.TAGGING, null, ExpectedRevision.of(request.headers()));
     }
 
     @Override
     public ByteBuffer toXml(Tagging found) {
         return found.toXml();
+    }
+
+    @Override
+    public String revision(Tagging stored) {
+        return stored.tags().tags().isEmpty() ? Revisions.NONE : Revisions.of(stored.toXml());
     }
 }

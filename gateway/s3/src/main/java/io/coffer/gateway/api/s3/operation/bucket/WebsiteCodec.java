@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.xml.WebsiteConfiguration;
 import io.coffer.gateway.store.bucket.BucketService;
 import io.coffer.gateway.store.metadata.BucketDocuments;
@@ -24,12 +25,12 @@ record WebsiteCodec(BucketDocuments documents, BucketService changes) implements
 
     @Override
     public void put(Bucket bucket, WebsiteConfiguration asked, Request request) throws RequestException {
-        changes.put(bucket, DocumentKind.WEBSITE, asked.toXml());
+        changes.store(bucket, DocumentKind.WEBSITE, asked.toXml(), ExpectedRevision.of(request.headers()));
     }
 
     @Override
     public void remove(Bucket bucket, Request request) throws RequestException {
-        changes.remove(bucket, DocumentKind.WEBSITE);
+        changes.store(bucket, DocumentKind.WEBSITE, null, ExpectedRevision.of(request.headers()));
     }
 
     @Override

@@ -39,6 +39,7 @@ final class BodyChanges {
                 request.query().first(VersionIds.PARAMETER),
                 change));
         request.notes().chargeDeferred();
+        versions.requireRevision(request.with(permit), version, change);
         return overrides.concerns(bucket, change)
                 ? overrides.change(spec.name(), request.with(permit), bucket, version, change)
                 : versions.change(request.with(permit), version, change);

@@ -38,6 +38,8 @@ public final class DeleteObjectTagging implements Operation {
     @Override
     public S3Response handle(Request request) throws RequestException {
         VersionSelector version = ObjectVersions.version(request);
-        return S3Response.empty(NO_CONTENT, versions.change(request, version, new VersionChange.Tags(Map.of())));
+        VersionChange removal = new VersionChange.Tags(Map.of());
+        versions.requireRevision(request, version, removal);
+        return S3Response.empty(NO_CONTENT, versions.change(request, version, removal));
     }
 }

@@ -9,6 +9,7 @@ import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.VersionRevisions;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
@@ -47,7 +48,7 @@ public final class GetObjectRetention implements Operation {
         }
         return S3Response.xml(
                 200,
-                found.headers(),
+                found.headersWith(VersionRevisions.ofRetention(found.attributes())),
                 RetentionXml.retention(mode, lock.retainedUntil(request.nowMillis()), lock.eventHold()));
     }
 }

@@ -7,6 +7,7 @@ import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.VersionRevisions;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.response.S3Response;
@@ -40,6 +41,6 @@ public final class GetObjectTagging implements Operation {
         ObjectVersions.Found found = versions.get(request, version);
         Tagging tagging =
                 new Tagging(new TagSet(new TreeMap<>(found.attributes().tags())));
-        return S3Response.xml(200, found.headers(), tagging.toXml());
+        return S3Response.xml(200, found.headersWith(VersionRevisions.ofTags(found.attributes())), tagging.toXml());
     }
 }

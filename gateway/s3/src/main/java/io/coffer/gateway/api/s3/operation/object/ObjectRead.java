@@ -17,6 +17,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
 import io.coffer.gateway.api.s3.operation.PartNumbers;
+import io.coffer.gateway.api.s3.operation.VersionRevisions;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
@@ -28,6 +29,7 @@ import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.ReadConditions;
 import io.coffer.gateway.core.header.RequestedRange;
 import io.coffer.gateway.core.header.ResponseOverrides;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.header.UnofferedHeaders;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
@@ -146,6 +148,10 @@ final class ObjectRead {
         ObjectEncryption.write(request, found, response);
         replication.write(bucket, found, response);
         AppendableObjects.write(found, request.switches(), response);
+        if (headers.contains(Revisions.HEADER)) {
+            // Only on request, so that ordinary reads compute no hash.
+            response.add(Revisions.HEADER, VersionRevisions.ofMetadata(found.etag(), found.attributes()));
+        }
         if (version instanceof VersionSelector.Latest) {
             expiry.ofObject(bucket, key, found.size(), found.attributes().tags(), found.writtenMillis(), response);
         }

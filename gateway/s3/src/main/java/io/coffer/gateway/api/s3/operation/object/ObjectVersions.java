@@ -10,8 +10,11 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.VersionRevisions;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.store.object.ObjectErrors;
@@ -49,6 +52,16 @@ final class ObjectVersions {
         return response.build();
     }
 
+    /** PreconditionFailed if the request expects another revision of the tags or the retention that it replaces. */
+    void requireRevision(Request request, VersionSelector version, VersionChange change) throws RequestException {
+        ExpectedRevision expected = ExpectedRevision.of(request.headers());
+        if (expected.isGiven() && change instanceof VersionChange.Tags) {
+            expected.require(VersionRevisions.ofTags(get(request, version).attributes()));
+        } else if (expected.isGiven() && change instanceof VersionChange.Retention) {
+            expected.require(VersionRevisions.ofRetention(get(request, version).attributes()));
+        }
+    }
+
     /** The version, and the headers that name it. */
     Found get(Request request, VersionSelector version) throws RequestException {
         Bucket bucket = buckets.of(request);
@@ -59,6 +72,13 @@ final class ObjectVersions {
     }
 
     record Found(Bucket bucket, AccountId owner, ObjectAttributes attributes, Headers headers) {
+        Headers headersWith(String revision) {
+            return new Headers.Builder()
+                    .addAll(headers)
+                    .add(Revisions.HEADER, revision)
+                    .build();
+        }
+
         /** InvalidRequest in a bucket whose versions can't be locked. */
         void requireLocks() throws RequestException {
             if (!bucket.settings().partition().lock().enabled()) {
