@@ -1,10 +1,12 @@
 import { Checkbox, SimpleGrid, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
+import { type Condition, NONE, revised } from "../api/revisions";
 import { CountInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { useForm } from "../ui/useForm";
 import { TargetFields } from "./TargetFields";
 import { argumentsOf, completed, isMistyped, NO_TARGET, orderOf, programFor, type Target } from "./target";
@@ -45,14 +47,14 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
   const form = useForm({ every: schedule?.every ?? "1h", last: schedule?.last ?? 24, days: schedule?.days ?? 30 });
   const { every, last, days } = form.values;
   // A schedule that cannot work fails here, and leaves the former one as it is.
-  const save = async () => {
+  const save = async (headers: Condition) => {
     const body = { ...orderOf(target), every, last, days };
-    await completed(await answer(admin.POST("/v1/backup", { body })));
-    await admin.PUT("/v1/backup/schedule", { body });
+    await completed(await answer(admin.POST("/v1/backup", { headers, body })));
+    await admin.PUT("/v1/backup/schedule", { headers, body });
     showDone(t.scheduled);
   };
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.scheduleBackups}
       size="lg"
       submit={t.backUpAndSchedule}
@@ -65,6 +67,9 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
         last > 0 && ["--last", last],
         days > 0 && ["--days", days],
       )}
+      revision={schedule ? schedule.revision : NONE}
+      read={() => answer(admin.GET("/v1/backup/schedule")).then(revised)}
+      mine={{ location: target.location, node: target.node, encrypted: target.encrypted, every, last, days }}
       onSubmit={save}
     >
       <TargetFields value={target} onChange={setTarget} />
@@ -86,7 +91,7 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
       <Text size="sm" c="dimmed">
         {t.scheduleHint}
       </Text>
-    </FormDialog>
+    </RevisedDialog>
   );
 }
 

@@ -1,9 +1,10 @@
 import { Badge, Button, FileButton, Group, Input, Paper, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { admin, type Schema } from "../api/admin";
+import { admin, answer, type Schema } from "../api/admin";
+import type { Condition, Revised } from "../api/revisions";
 import { bytes } from "../language/format";
 import { shell } from "../ui/Command";
-import { FormDialog } from "../ui/Dialog";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { readable } from "./readable";
 import { t } from "./texts";
@@ -21,25 +22,41 @@ async function dataUrl(file: File): Promise<string> {
 }
 
 /** Replaces the branding of a tenant, or else that of the cluster. */
-export function saveBranding(tenant: string | undefined, body: Partial<Schema["Branding"]>) {
+export function saveBranding(tenant: string | undefined, body: Partial<Schema["Branding"]>, headers: Condition) {
   return tenant
-    ? admin.PUT("/v1/tenants/{tenant}/branding", { params: { path: { tenant } }, body })
-    : admin.PUT("/v1/branding", { body });
+    ? admin.PUT("/v1/tenants/{tenant}/branding", { params: { path: { tenant } }, headers, body })
+    : admin.PUT("/v1/branding", { headers, body });
 }
+
+async function readBranding(tenant: string | undefined): Promise<Revised<Schema["Branding"]>> {
+  const { name, accent, logo, revision } = tenant
+    ? await answer(admin.GET("/v1/tenants/{tenant}/branding", { params: { path: { tenant } } }))
+    : await answer(admin.GET("/v1/branding"));
+  return { document: { name, accent, logo }, revision };
+}
+
+/** The data of a logo would fill the screen. */
+const abridged = ({ logo, ...rest }: Schema["Branding"]) => ({
+  ...rest,
+  logo: logo.replace(/;base64,(.*)/, (_, data) => `, ${bytes(atob(data).length)}`),
+});
 
 export interface BrandingProps {
   tenant?: string;
   stored: Schema["Branding"];
+  revision: string;
   /** The parts that apply in place of empty ones. */
   fallback: Schema["Branding"];
 }
 
-export function BrandingDialog({ tenant, stored, fallback, onClose }: BrandingProps & { onClose: () => void }) {
+export function BrandingDialog(props: BrandingProps & { onClose: () => void }) {
+  const { tenant, stored, revision, fallback, onClose } = props;
   const [name, setName] = useState(stored.name);
   const [accent, setAccent] = useState(stored.accent);
   const [logo, setLogo] = useState({ url: stored.logo, file: "" });
   const [tooLarge, setTooLarge] = useState(false);
   const valid = /^(#[0-9a-f]{6})?$/i.test(accent);
+  const wanted = { name, accent, logo: logo.url };
   const color = (valid && accent) || fallback.accent;
   const choose = async (file: File | null) => {
     if (!file) return;
@@ -47,12 +64,16 @@ export function BrandingDialog({ tenant, stored, fallback, onClose }: BrandingPr
     if (file.size <= MAX_LOGO_BYTES) setLogo({ url: await dataUrl(file), file: file.name });
   };
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.editBranding}
       submit={common.save}
       disabled={!valid}
       onClose={onClose}
-      onSubmit={() => saveBranding(tenant, { name, accent, logo: logo.url })}
+      revision={revision}
+      read={() => readBranding(tenant)}
+      show={abridged}
+      mine={abridged(wanted)}
+      onSubmit={(condition) => saveBranding(tenant, wanted, condition)}
       command={shell(
         "coffer admin branding set",
         tenant && `--tenant=${tenant}`,
@@ -119,6 +140,6 @@ export function BrandingDialog({ tenant, stored, fallback, onClose }: BrandingPr
           </Badge>
         </Group>
       </Paper>
-    </FormDialog>
+    </RevisedDialog>
   );
 }

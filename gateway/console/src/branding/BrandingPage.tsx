@@ -8,7 +8,7 @@ export default function BrandingPage() {
   const query = useAdmin("get", "/v1/branding");
   return (
     <Loaded query={query} height={180}>
-      {(stored) => <BrandingSection stored={stored} fallback={DEFAULT_BRANDING} />}
+      {({ revision, ...stored }) => <BrandingSection stored={stored} revision={revision} fallback={DEFAULT_BRANDING} />}
     </Loaded>
   );
 }

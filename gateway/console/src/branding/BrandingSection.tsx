@@ -1,4 +1,5 @@
 import { Button, ColorSwatch, Group } from "@mantine/core";
+import { NONE, type Revised, replacing, undoing } from "../api/revisions";
 import { useSession } from "../session/useSession";
 import { useDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
@@ -11,16 +12,16 @@ import { t } from "./texts";
 import { completed } from "./useBranding";
 
 /** Shows the branding of the cluster, or that of a tenant with its host names. */
-export function BrandingSection({ hosts = [], ...props }: BrandingProps & { hosts?: string[] }) {
-  const { tenant, stored, fallback } = props;
+export function BrandingSection({ hosts, ...props }: BrandingProps & { hosts?: Revised<string[]> }) {
+  const { tenant, stored, revision, fallback } = props;
   const { may } = useSession();
   const [dialog, open] = useDialog();
   const { name, accent, logo } = completed(stored, fallback);
   const reset = () =>
     act(
-      () => saveBranding(tenant, {}),
+      () => replacing(revision, (condition) => saveBranding(tenant, {}, condition)),
       t.wasReset,
-      () => saveBranding(tenant, stored),
+      undoing(NONE, (condition) => saveBranding(tenant, stored, condition)),
     );
   const actions = (
     <>
@@ -29,7 +30,7 @@ export function BrandingSection({ hosts = [], ...props }: BrandingProps & { host
           {t.reset}
         </Button>
       )}
-      {tenant && may("PutTenantHosts") && (
+      {tenant && hosts && may("PutTenantHosts") && (
         <Button
           variant="default"
           size="xs"
@@ -64,7 +65,7 @@ export function BrandingSection({ hosts = [], ...props }: BrandingProps & { host
             </Group>,
           ],
           [t.logo, <LogoImage key="logo" logo={logo} />],
-          !!tenant && [t.hosts, hosts.join(", ") || t.noHosts],
+          !!hosts && [t.hosts, hosts.document.join(", ") || t.noHosts],
         ]}
       />
       {dialog}

@@ -1,25 +1,36 @@
 import { Textarea } from "@mantine/core";
 import { useState } from "react";
-import { admin } from "../api/admin";
+import { admin, answer } from "../api/admin";
+import type { Revised } from "../api/revisions";
 import { shell } from "../ui/Command";
-import { FormDialog } from "../ui/Dialog";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { t } from "./texts";
 
-export function HostsDialog({ tenant, stored, onClose }: { tenant: string; stored: string[]; onClose: () => void }) {
-  const [typed, setTyped] = useState(stored.join("\n"));
-  const hosts = typed
-    .split(/[\s,]+/)
-    .filter(Boolean)
-    .join(",");
+interface Props {
+  tenant: string;
+  stored: Revised<string[]>;
+  onClose: () => void;
+}
+
+export function HostsDialog({ tenant, stored, onClose }: Props) {
+  const [typed, setTyped] = useState(stored.document.join("\n"));
+  const names = typed.split(/[\s,]+/).filter(Boolean);
+  const hosts = names.join(",");
+  const params = { path: { tenant } };
+  const read = async () => {
+    const now = await answer(admin.GET("/v1/tenants/{tenant}/branding", { params }));
+    return { document: now.hosts, revision: now.hostsRevision };
+  };
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.editHosts}
       submit={common.save}
       onClose={onClose}
-      onSubmit={() =>
-        admin.PUT("/v1/tenants/{tenant}/branding/hosts", { params: { path: { tenant } }, body: { hosts } })
-      }
+      revision={stored.revision}
+      read={read}
+      mine={names}
+      onSubmit={(headers) => admin.PUT("/v1/tenants/{tenant}/branding/hosts", { params, headers, body: { hosts } })}
       command={shell("coffer admin branding set-hosts", `--tenant=${tenant}`, hosts) + (hosts ? "" : " ''")}
     >
       <Textarea
@@ -31,6 +42,6 @@ export function HostsDialog({ tenant, stored, onClose }: { tenant: string; store
         onChange={(event) => setTyped(event.target.value)}
         data-autofocus
       />
-    </FormDialog>
+    </RevisedDialog>
   );
 }

@@ -8,7 +8,15 @@ export function TenantBranding({ tenant }: { tenant: string }) {
   const fallback = completed(useAdmin("get", "/v1/branding").data);
   return (
     <Loaded query={query} height={180}>
-      {({ hosts, ...stored }) => <BrandingSection tenant={tenant} stored={stored} fallback={fallback} hosts={hosts} />}
+      {({ hosts, hostsRevision, revision, ...stored }) => (
+        <BrandingSection
+          tenant={tenant}
+          stored={stored}
+          revision={revision}
+          fallback={fallback}
+          hosts={{ document: hosts, revision: hostsRevision }}
+        />
+      )}
     </Loaded>
   );
 }

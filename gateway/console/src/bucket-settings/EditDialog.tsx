@@ -1,9 +1,10 @@
 import { SimpleGrid, Stack, Text } from "@mantine/core";
 import { Component, type ComponentType, type ReactNode, useMemo, useState } from "react";
+import { type Condition, undoing } from "../api/revisions";
 import { useBucket } from "../buckets/useBucket";
-import { FormDialog } from "../ui/Dialog";
 import { JsonEditor } from "../ui/JsonEditor";
 import { showDone } from "../ui/notices";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { isEmpty, type Store } from "./stores";
 import { t } from "./texts";
@@ -31,27 +32,35 @@ function parse<T>(text: string): T | undefined {
   }
 }
 
+/** The setting as the page shows it. */
+export interface Shown<T> {
+  before: T;
+  revision?: string;
+}
+
 /** A form beside its document. Both edit the same text. */
-export function EditDialog<T extends object>(props: Editable<T> & { before: T; onClose: () => void }) {
-  const { title, store, form: Form, before, onClose } = props;
+export function EditDialog<T extends object>(props: Editable<T> & Shown<T> & { onClose: () => void }) {
+  const { title, store, form: Form, before, revision, onClose } = props;
   const bucket = useBucket();
   const [text, setText] = useState(() => print(before));
   const draft = useMemo(() => parse<T>(text), [text]);
   const unchanged = draft !== undefined && print(draft) === print(before);
   const takesOver = unchanged && store.hasAuthor && !isEmpty(before);
-  const save = async () => {
+  const save = async (condition: Condition, replaced = before) => {
     if (!draft) return;
-    // S3 has no conditional write for settings. This check leaves only a moment in which another's change can be lost.
-    if (print(await store.read(bucket)) !== print(before)) throw new Error(t.changedMeanwhile);
-    await store.write(bucket, draft, before);
-    showDone(t.saved(title), store.reversible ? () => store.write(bucket, before, draft) : undefined);
+    const saved = await store.write(bucket, draft, replaced, condition);
+    const undo = undoing(saved, (unchanged) => store.write(bucket, replaced, draft, unchanged));
+    showDone(t.saved(title), store.reversible ? undo : undefined);
   };
   return (
-    <FormDialog
+    <RevisedDialog
       title={title}
       size={1040}
       submit={common.save}
       onClose={onClose}
+      revision={revision}
+      read={() => store.read(bucket)}
+      mine={text}
       onSubmit={save}
       disabled={!draft || (unchanged && !takesOver)}
       command={store.command(bucket, draft ?? before, before)}
@@ -76,7 +85,7 @@ export function EditDialog<T extends object>(props: Editable<T> & { before: T; o
           {t.takesOver}
         </Text>
       )}
-    </FormDialog>
+    </RevisedDialog>
   );
 }
 

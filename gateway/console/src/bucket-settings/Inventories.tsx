@@ -1,6 +1,7 @@
 import { Autocomplete, Button, Group, MultiSelect, Stack, Text } from "@mantine/core";
 import { useAdmin } from "../api/admin";
-import { s3, s3Xml } from "../api/s3";
+import { expecting, revisionOf } from "../api/revisions";
+import { rootOf, s3 } from "../api/s3";
 import { useBucket } from "../buckets/useBucket";
 import { useBuckets } from "../buckets/useBuckets";
 import { LIVE, order } from "../inventories/reports";
@@ -75,22 +76,27 @@ const store: Store<Configuration> = {
   reversible: false,
   hasAuthor: true,
   async read(bucket) {
-    const root = await s3Xml({
-      method: "GET",
-      bucket,
-      query: { inventory: "" },
-      action: "s3:GetInventoryConfiguration",
-    });
+    const call = { method: "GET", bucket, query: { inventory: "" }, action: "s3:GetInventoryConfiguration" } as const;
+    const response = await s3(call);
+    const root = await rootOf(response, call);
     const list = [...root.children].filter(({ localName }) => localName === "InventoryConfiguration");
-    return { InventoryConfigurationList: list.map(fromXml) };
+    return { document: { InventoryConfigurationList: list.map(fromXml) }, revision: revisionOf(response) };
   },
-  async write(bucket, document, before) {
+  async write(bucket, document, before, condition) {
     const ids = document.InventoryConfigurationList?.map(({ Id }) => Id) ?? [];
     if (new Set(ids).size < ids.length) throw new Error(t.duplicate);
     const { set, deleted } = changes(document, before);
-    const call = (id = "") => ({ bucket, query: { inventory: "", id }, action: "s3:PutInventoryConfiguration" });
-    for (const one of set) await s3({ ...call(one.Id), method: "PUT", body: asXml("InventoryConfiguration", one) });
-    for (const { Id } of deleted) await s3({ ...call(Id), method: "DELETE" });
+    const calls = [
+      ...set.map((one) => ({ id: one.Id, method: "PUT", body: asXml("InventoryConfiguration", one) }) as const),
+      ...deleted.map(({ Id }) => ({ id: Id, method: "DELETE" }) as const),
+    ];
+    let revision: string | undefined;
+    for (const { id = "", ...call } of calls) {
+      const headers = revision ? expecting(revision) : condition;
+      const query = { inventory: "", id };
+      revision = revisionOf(await s3({ ...call, bucket, query, headers, action: "s3:PutInventoryConfiguration" }));
+    }
+    return revision;
   },
   command(bucket, document, before) {
     const { set, deleted } = changes(document, before);

@@ -9,7 +9,7 @@ import { Failure } from "../ui/Failure";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { State } from "../ui/values";
-import { type Editable, EditDialog } from "./EditDialog";
+import { type Editable, EditDialog, type Shown } from "./EditDialog";
 import { isEmpty, readProfile, type Store } from "./stores";
 import { t } from "./texts";
 
@@ -18,10 +18,14 @@ function useMay(verb: "Get" | "Put", action?: string) {
   return action ? can(`s3:${verb}${action}`) : can.manage(`${verb}BucketProfile`);
 }
 
-export function useStored<T>(store: Store<T>) {
+function useReading<T>(store: Store<T>) {
   const bucket = useBucket();
   const enabled = useMay("Get", store.action);
-  return useQuery({ queryKey: ["bucket-setting", bucket, store.name], queryFn: () => store.read(bucket), enabled });
+  return { queryKey: ["bucket-setting", bucket, store.name], queryFn: () => store.read(bucket), enabled };
+}
+
+export function useStored<T>(store: Store<T>) {
+  return useQuery({ ...useReading(store), select: ({ document }) => document });
 }
 
 /** Says which profile has switched a feature off. It is undefined if none has, or if the person may not read the profile. */
@@ -59,14 +63,15 @@ export function OnOff({ on }: { on: unknown }) {
 /** One setting with its present value. It loads and fails on its own, and is absent for those who may not read it. */
 export function SettingCard<T extends object>(props: Props<T>) {
   const { description, feature, children, isOn = (document: T) => !isEmpty(document), ...setting } = props;
-  const { data, error, refetch, isEnabled } = useStored(setting.store);
+  const { data: stored, error, refetch, isEnabled } = useQuery(useReading(setting.store));
+  const data = stored?.document;
   const off = useSwitchedOff(feature);
   if (!isEnabled || isRefusal(error, "AccessDenied")) return null;
   const on = data && isOn?.(data);
   const actions = data && !error && (
     <>
       {isOn && <OnOff on={on} />}
-      {!!(on || !off) && <EditButton {...setting} before={data} switchedOff={!!off} />}
+      {!!(on || !off) && <EditButton {...setting} before={data} revision={stored?.revision} switchedOff={!!off} />}
     </>
   );
   return (
@@ -79,7 +84,7 @@ export function SettingCard<T extends object>(props: Props<T>) {
 
 /** The address `?do=` with the store's name opens its dialog. */
 export function EditButton<T extends object>(
-  props: Editable<T> & { before: T; label?: string; switchedOff?: boolean },
+  props: Editable<T> & Shown<T> & { label?: string; switchedOff?: boolean },
 ) {
   const { label, switchedOff, ...setting } = props;
   const [dialog, open] = useDialog();

@@ -1,5 +1,6 @@
 import { admin, answer } from "../api/admin";
 import { isRefusal } from "../api/http";
+import { type Condition, NONE, type Revised, revisionOf } from "../api/revisions";
 import { rootOf, s3 } from "../api/s3";
 import { shell } from "../ui/Command";
 import { asXml, fromXml } from "./documents";
@@ -9,8 +10,9 @@ export interface Store<T> {
   name: string;
   /** The IAM actions are `s3:Get…` and `s3:Put…`. A profile setting has none of its own. */
   action?: string;
-  read(bucket: string): Promise<T>;
-  write(bucket: string, document: T, before: T): Promise<unknown>;
+  read(bucket: string): Promise<Revised<T>>;
+  /** Returns the new revision. */
+  write(bucket: string, document: T, before: T, condition: Condition): Promise<string | undefined>;
   command(bucket: string, document: T, before: T): string;
   /** Whether writing the earlier document undoes a change. */
   reversible: boolean;
@@ -62,18 +64,22 @@ export function inS3<T extends object>(subresource: Subresource): Store<T> {
         const response = await s3(call);
         const document = root ? fromXml(await rootOf(response, call)) : await response.json();
         const value = header && response.headers.get(header[0]);
-        return value && value !== header[1] ? { ...document, [memberFor(header[0])]: value } : document;
+        const whole = value && value !== header[1] ? { ...document, [memberFor(header[0])]: value } : document;
+        return { document: whole, revision: revisionOf(response) };
       } catch (error) {
-        if (missing && isRefusal(error, missing)) return {};
+        if (missing && isRefusal(error, missing)) return { document: {} as T, revision: NONE };
         throw error;
       }
     },
-    write(bucket, document) {
+    async write(bucket, document, _, condition) {
       const { body, headers } = split(document);
-      if (remove && isEmpty(body))
-        return s3({ method: "DELETE", bucket, query, action: remove[1] ?? `s3:Put${action}` });
+      const call = { bucket, query, action: `s3:Put${action}` };
+      if (remove && isEmpty(body)) {
+        await s3({ ...call, method: "DELETE", action: remove[1] ?? call.action, headers: condition });
+        return NONE;
+      }
       const text = root ? asXml(root, body) : JSON.stringify(body);
-      return s3({ method: "PUT", bucket, query, action: `s3:Put${action}`, headers, body: text });
+      return revisionOf(await s3({ ...call, method: "PUT", headers: { ...headers, ...condition }, body: text }));
     },
     command(bucket, document) {
       const { body, headers } = split(document);
@@ -100,13 +106,16 @@ export function inProfile(...names: string[]): Store<Switches> {
     reversible: false,
     async read(bucket) {
       const { effective } = await readProfile(bucket);
-      return Object.fromEntries(names.map((name) => [name, effective.find((each) => each.name === name)?.value ?? ""]));
+      const values = names.map((name) => [name, effective.find((each) => each.name === name)?.value ?? ""]);
+      return { document: Object.fromEntries(values) };
     },
-    write: (bucket, document, before) =>
-      admin.PATCH("/v1/buckets/{bucket}/profile", {
+    async write(bucket, document, before) {
+      await admin.PATCH("/v1/buckets/{bucket}/profile", {
         params: { path: { bucket } },
         body: { switches: Object.fromEntries(changes(document, before)), unset: cleared(document, before).join() },
-      }),
+      });
+      return undefined;
+    },
     command(bucket, document, before) {
       const set = changes(document, before).map((change) => change.join("="));
       const unset = cleared(document, before);

@@ -1,7 +1,9 @@
 import { NativeSelect, Text, TextInput } from "@mantine/core";
-import { admin, type Schema } from "../api/admin";
+import { admin, answer, type Schema } from "../api/admin";
+import { revised } from "../api/revisions";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
 import { t } from "./texts";
@@ -47,17 +49,23 @@ export function ChangeKey({ action, of, onClose }: { action: Action; of: Key; on
   const users = values.scope || values.accounts;
   const params = { path: { keyId: of.keyId } };
   const shares = action === "share";
+  const read = async () =>
+    revised((await answer(admin.GET("/v1/kms/keys"))).items.find(({ keyId }) => keyId === of.keyId));
   const scopes = Object.entries(t.scopes).map(([value, label]) => ({ value, label }));
   return (
-    <FormDialog
+    <RevisedDialog
       title={`${t[action]}: ${nameOf(of)}`}
       submit={t[action]}
       destructive={action === "disable"}
       confirmWith={action === "disable" ? nameOf(of) : undefined}
       onClose={onClose}
-      onSubmit={() =>
+      revision={of.revision}
+      read={read}
+      show={(stored) => ({ users: stored.users })}
+      mine={{ users }}
+      onSubmit={(headers) =>
         shares
-          ? admin.POST("/v1/kms/keys/{keyId}/share", { params, body: { users } })
+          ? admin.POST("/v1/kms/keys/{keyId}/share", { params, headers, body: { users } })
           : admin.POST(`/v1/kms/keys/{keyId}/${action}`, { params })
       }
       command={shell("coffer admin kms key", action, of.keyId, shares && users)}
@@ -65,6 +73,6 @@ export function ChangeKey({ action, of, onClose }: { action: Action; of: Key; on
       <Text size="sm">{t[`${action}Text`]}</Text>
       {shares && <NativeSelect label={t.users} data={scopes} data-autofocus {...text("scope")} />}
       {shares && !values.scope && <TextInput label={t.accounts} description={t.accountsHint} {...text("accounts")} />}
-    </FormDialog>
+    </RevisedDialog>
   );
 }

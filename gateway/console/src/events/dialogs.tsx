@@ -11,11 +11,13 @@ import {
 } from "@mantine/core";
 import { useState } from "react";
 import { answer } from "../api/admin";
+import { type Condition, NONE } from "../api/revisions";
 import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
-import { OWNERS, type Owner } from "./targets";
+import { OWNERS, type Owner, readTarget } from "./targets";
 import { t } from "./texts";
 
 const FORMATS = [
@@ -43,8 +45,8 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
   });
   const [secret, setSecret] = useState<string>();
   const { name, accounts, ...definition } = form;
-  const save = async () => {
-    const { signingSecret } = await answer(OWNERS[owner].put(name.trim(), definition, accounts));
+  const save = async (condition: Condition) => {
+    const { signingSecret } = await answer(OWNERS[owner].put(name.trim(), definition, condition, accounts));
     if (signingSecret) setSecret(signingSecret);
     else onClose();
   };
@@ -73,16 +75,20 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     form.setAside && "--set-aside",
   );
   return (
-    <FormDialog
+    <RevisedDialog
       title={owner === "cluster" ? t.addTarget : t.addWebhook}
       size="lg"
       submit={common.save}
       onClose={onClose}
       onDone={() => undefined}
+      revision={NONE}
+      subject={name.trim()}
+      read={() => readTarget(owner, name.trim())}
+      mine={{ url: form.url, format: form.format, accounts, timeout: form.timeout, setAside: form.setAside }}
       onSubmit={save}
       command={command}
     >
-      <TextInput label={common.name} description={t.nameHint} required data-autofocus {...text("name")} />
+      <TextInput label={common.name} required data-autofocus {...text("name")} />
       <TextInput
         label={t.address}
         description={owner === "cluster" ? "https://…, kafka://…, amqp://…, nats://…, mqtt://…" : "https://…"}
@@ -102,7 +108,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
       </SimpleGrid>
       <TextInput label={t.timeout} description={t.timeoutHint} placeholder="30s" {...text("timeout")} />
       <Checkbox label={t.setsAside} description={t.setsAsideHint} {...flag("setAside")} />
-    </FormDialog>
+    </RevisedDialog>
   );
 }
 

@@ -1,4 +1,5 @@
 import { admin, answer, useAdmin } from "../api/admin";
+import { type Condition, NONE, revised } from "../api/revisions";
 import { count } from "../language/format";
 import { shell } from "../ui/Command";
 import { t } from "./texts";
@@ -21,8 +22,9 @@ const ofAccount = (target: string) => ({ params: { path: { account: "-", target 
 /** The calls for the targets of the cluster, and for those of the signed-in account. */
 export const OWNERS = {
   cluster: {
-    put: (name: string, body: Definition, accounts: string) =>
-      admin.PUT("/v1/event-targets/{target}", { ...ofCluster(name), body: { ...body, accounts } }),
+    list: () => admin.GET("/v1/event-targets"),
+    put: (name: string, body: Definition, headers: Condition, accounts: string) =>
+      admin.PUT("/v1/event-targets/{target}", { ...ofCluster(name), headers, body: { ...body, accounts } }),
     test: (name: string) => admin.POST("/v1/event-targets/{target}/test", ofCluster(name)),
     resend: (name: string, after: string) =>
       admin.POST("/v1/event-targets/{target}/resend", { ...ofCluster(name), body: { after } }),
@@ -31,8 +33,9 @@ export const OWNERS = {
     command: (verb: string) => shell("coffer admin event", verb),
   },
   account: {
-    put: (name: string, body: Definition) =>
-      admin.PUT("/v1/accounts/{account}/event-targets/{target}", { ...ofAccount(name), body }),
+    list: () => admin.GET("/v1/accounts/{account}/event-targets", { params: { path: { account: "-" } } }),
+    put: (name: string, body: Definition, headers: Condition) =>
+      admin.PUT("/v1/accounts/{account}/event-targets/{target}", { ...ofAccount(name), headers, body }),
     test: (name: string) => admin.POST("/v1/accounts/{account}/event-targets/{target}/test", ofAccount(name)),
     resend: (name: string, after: string) =>
       admin.POST("/v1/accounts/{account}/event-targets/{target}/resend", { ...ofAccount(name), body: { after } }),
@@ -43,6 +46,14 @@ export const OWNERS = {
 };
 
 export type Owner = keyof typeof OWNERS;
+
+/** The parts of a target's definition that are no secret. */
+export async function readTarget(owner: Owner, name: string) {
+  const found = (await answer(OWNERS[owner].list())).items.find((one) => one.name === name && one.owner === owner);
+  if (!found) return { document: undefined, revision: NONE };
+  const { url, format, accounts, timeout, setAside, revision } = found;
+  return revised({ url, format, accounts: accounts.join(", "), timeout, setAside, revision });
+}
 
 /** Sends all events that were set aside, and fails if the target refuses any. */
 export async function resend(owner: Owner, name: string) {

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
 import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
 import { Facts, Time } from "../ui/values";
@@ -44,8 +45,12 @@ export function RenameKey({ of: key, onClose }: Props) {
 
 export function ChangeReach({ of: key, onClose }: Props) {
   const { values, set } = useForm({ reach: key.policy ? key.reach : "full", buckets: key.buckets });
+  const read = async () => {
+    const { reach, buckets, policy, revision } = await answer(admin.GET("/v1/keys/{accessKey}", pathOf(key)));
+    return { document: reach === "custom" ? { reach, policy } : { reach, buckets }, revision };
+  };
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.permissionsOf(titleOf(key))}
       submit={common.save}
       onClose={onClose}
@@ -55,12 +60,15 @@ export function ChangeReach({ of: key, onClose }: Props) {
         key.accessKey,
         values.reach === "full" ? "--policy=" : reachOptions(values),
       )}
-      onSubmit={() =>
-        admin.PATCH("/v1/keys/{accessKey}", { ...pathOf(key), body: reachBody(values) ?? { policy: "" } })
+      revision={key.revision}
+      read={read}
+      mine={values}
+      onSubmit={(headers) =>
+        admin.PATCH("/v1/keys/{accessKey}", { ...pathOf(key), headers, body: reachBody(values) ?? { policy: "" } })
       }
     >
       <ReachFields account={key.accountId} value={values} onChange={set} />
-    </FormDialog>
+    </RevisedDialog>
   );
 }
 

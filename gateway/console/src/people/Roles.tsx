@@ -74,6 +74,8 @@ function CreateRole({ account, onClose }: { account: string; onClose: () => void
   );
 }
 
+const trustOf = ({ trustPolicy, revision }: Schema["ShownRole"]) => ({ document: trustPolicy, revision });
+
 export function RolePage() {
   const role = useEntity("role");
   const { may } = useSession();
@@ -85,13 +87,13 @@ export function RolePage() {
       <DeleteItem entity={role} open={open} next={listOf(role)} />
     </>
   );
-  const edit = (document: object) =>
+  const edit = (shown: Schema["ShownRole"]) =>
     open((close) => (
       <EditDocument
         trust
         name={role.name}
-        stored={document}
-        read={async () => (await answer(admin.GET(ROUTES.role, about(role)))).trustPolicy}
+        stored={trustOf(shown)}
+        read={async () => trustOf(await answer(admin.GET(ROUTES.role, about(role))))}
         change={(text) => setTrustPolicy(role, text)}
         onClose={close}
       />
@@ -116,9 +118,7 @@ export function RolePage() {
               title={t.trustPolicy}
               description={t.trustPurpose}
               actions={
-                may("PutTrustPolicy") && (
-                  <SectionButton onClick={() => edit(shown.trustPolicy)}>{common.edit}</SectionButton>
-                )
+                may("PutTrustPolicy") && <SectionButton onClick={() => edit(shown)}>{common.edit}</SectionButton>
               }
             >
               <JsonEditor label={t.trustPolicy} value={pretty(shown.trustPolicy)} />

@@ -72,7 +72,7 @@ export const removeSshKey = ({ account, name }: User, id: string): Change => ({
 
 export const setOperator = (user: User, role: OperatorRole): Change => ({
   command: command(user, "operator", role.toLowerCase().replace("_", "-")),
-  run: () => admin.PUT(`${ROUTES.user}/operator`, { ...about(user), body: { role } }),
+  run: (headers) => admin.PUT(`${ROUTES.user}/operator`, { ...about(user), headers, body: { role } }),
 });
 
 export const revokeSessions = (holder: Entity<"user" | "role">): Change => ({
@@ -93,12 +93,12 @@ export const leave = (account: string, group: string, user: string): Change => (
 
 export const setTrustPolicy = (role: Entity<"role">, trustPolicy: string): Change => ({
   command: piped(trustPolicy, command(role, "trust", "-")),
-  run: () => admin.PUT(`${ROUTES.role}/trust-policy`, { ...about(role), body: { trustPolicy } }),
+  run: (headers) => admin.PUT(`${ROUTES.role}/trust-policy`, { ...about(role), headers, body: { trustPolicy } }),
 });
 
 export const updatePolicy = (policy: Entity<"policy">, document: string): Change => ({
   command: piped(document, command(policy, "update", "-")),
-  run: () => admin.PUT(ROUTES.policy, { ...about(policy), body: { document } }),
+  run: (headers) => admin.PUT(ROUTES.policy, { ...about(policy), headers, body: { document } }),
 });
 
 export const attach = (holder: Holder, policy: string): Change => ({
@@ -114,20 +114,25 @@ export const detach = (holder: Holder, policy: string): Change => ({
 
 export const putInline = (holder: Holder, policy: string, document: string): Change => ({
   command: piped(document, policyCommand(holder, "put-inline", policy, "-")),
-  run: () =>
-    admin.PUT(`${ROUTES[holder.kind]}/inline-policies/{policy}`, { ...about(holder, policy), body: { document } }),
+  run: (headers) =>
+    admin.PUT(`${ROUTES[holder.kind]}/inline-policies/{policy}`, {
+      ...about(holder, policy),
+      headers,
+      body: { document },
+    }),
 });
 
 export const deleteInline = (holder: Holder, policy: string): Change => ({
   command: policyCommand(holder, "delete-inline", policy),
-  run: () => admin.DELETE(`${ROUTES[holder.kind]}/inline-policies/{policy}`, about(holder, policy)),
+  run: (headers) =>
+    admin.DELETE(`${ROUTES[holder.kind]}/inline-policies/{policy}`, { ...about(holder, policy), headers }),
 });
 
 /** The empty name removes the boundary. */
 export const setBoundary = (holder: Entity<"user" | "role">, policy: string): Change => ({
   command: policyCommand(holder, policy ? "set-boundary" : "remove-boundary", policy),
-  run: () =>
+  run: (headers) =>
     policy
-      ? admin.PUT(`${ROUTES[holder.kind]}/boundary/{policy}`, about(holder, policy))
+      ? admin.PUT(`${ROUTES[holder.kind]}/boundary/{policy}`, { ...about(holder, policy), headers })
       : admin.DELETE(`${ROUTES[holder.kind]}/boundary`, about(holder)),
 });

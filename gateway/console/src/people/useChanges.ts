@@ -1,16 +1,21 @@
 import { useState } from "react";
+import { type Condition, NONE, undoing } from "../api/revisions";
 import { act } from "../ui/notices";
 
 /** One call of the admin API, with the command that makes the same call. */
 export interface Change {
   command: string;
-  run: () => Promise<unknown>;
+  /** Only a call that replaces something takes a condition. */
+  run: (condition?: Condition) => Promise<unknown>;
   /** Takes the change back, if a form has made it and no longer shows it. */
   revert?: () => Promise<unknown>;
 }
 
 /** The properties with which a `FormDialog` makes one change. */
-export const submitting = ({ command, run }: Change) => ({ command, onSubmit: run });
+export const submitting = ({ command, run }: Change) => ({ command, onSubmit: () => run() });
+
+/** The Undo of a removal. It fails if somebody has set another value since. */
+export const restoring = (change: Change): Change => ({ ...change, run: undoing(NONE, change.run) });
 
 /** Makes a change at once, and offers the opposite one as Undo. */
 export const apply = (change: Change, done: string, undo?: Change) => act(change.run, done, undo?.run);

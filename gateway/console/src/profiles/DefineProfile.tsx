@@ -1,11 +1,12 @@
 import { ActionIcon, Box, Group, Select } from "@mantine/core";
 import { X } from "lucide-react";
 import { useState } from "react";
-import { admin, type Schema, useAdmin } from "../api/admin";
+import { admin, answer, type Schema, useAdmin } from "../api/admin";
+import { NONE } from "../api/revisions";
 import { NameField } from "../people/fields";
 import { Hint } from "../people/parts";
 import { shell } from "../ui/Command";
-import { FormDialog } from "../ui/Dialog";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { OpensData } from "./LevelDialogs";
 import { t } from "./texts";
@@ -27,13 +28,14 @@ export function DefineProfile({ base, taken, onClose }: Props) {
   const [switches, setSwitches] = useState(base?.switches ?? {});
   const [search, setSearch] = useState("");
   const profile = typed.trim();
+  const params = { path: { profile } };
   const pairs = Object.entries(switches);
   const add = (name: string | null) => {
     const setting = settings.find((each) => each.name === name);
     if (setting) setSwitches({ ...switches, [setting.name]: setting.defaultValue });
   };
   return (
-    <FormDialog
+    <RevisedDialog
       title={revising ? t.defineVersion : t.define}
       size="lg"
       submit={common.save}
@@ -43,7 +45,16 @@ export function DefineProfile({ base, taken, onClose }: Props) {
         profile,
         pairs.map((pair) => pair.join("=")),
       )}
-      onSubmit={() => admin.PUT("/v1/profiles/{profile}", { params: { path: { profile } }, body: { switches } })}
+      revision={revising ? base.revision : NONE}
+      subject={profile}
+      read={() =>
+        answer(admin.GET("/v1/profiles/{profile}", { params })).then(({ switches, revision }) => ({
+          document: switches,
+          revision,
+        }))
+      }
+      mine={switches}
+      onSubmit={(headers) => admin.PUT("/v1/profiles/{profile}", { params, headers, body: { switches } })}
       onClose={onClose}
     >
       <NameField value={typed} onChange={setName} disabled={revising} />
@@ -86,6 +97,6 @@ export function DefineProfile({ base, taken, onClose }: Props) {
         onChange={add}
       />
       <OpensData settings={switches} />
-    </FormDialog>
+    </RevisedDialog>
   );
 }

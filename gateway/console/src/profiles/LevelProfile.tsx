@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Info, Search, SlidersHorizontal } from "lucide-react";
 import { useState } from "react";
 import { useAdmin } from "../api/admin";
+import { type Condition, NONE, undoing } from "../api/revisions";
 import { known, nothingFound, SectionButton } from "../people/parts";
 import { useSession } from "../session/useSession";
 import { DataTable } from "../ui/DataTable";
@@ -49,7 +50,8 @@ export function LevelProfile({ level }: { level: Level }) {
   const notes = [...new Set([...consequences, ...(query.data?.notes ?? [])])];
 
   /** Only the answer to a change names its consequences for access. */
-  const make = async (change: LevelChange) => setConsequences((await change.run()).notes);
+  const make = async (change: LevelChange, condition?: Condition) =>
+    setConsequences((await change.run(condition)).notes);
   const edit = (row: Row) => open((close) => <EditSetting level={level} setting={row} make={make} onClose={close} />);
   const window =
     query.data &&
@@ -74,7 +76,7 @@ export function LevelProfile({ level }: { level: Level }) {
               act(
                 () => make(unsetSetting(level, row.name)),
                 t.wasReset(row.name),
-                () => make(setSetting(level, row.name, row.individual ?? "")),
+                undoing(NONE, (condition) => make(setSetting(level, row.name, row.individual ?? ""), condition)),
               )
             }
           >

@@ -1,4 +1,5 @@
 import { admin, answer, type Schema } from "../api/admin";
+import type { Condition } from "../api/revisions";
 import { shell } from "../ui/Command";
 
 export type Setting = Schema["ListedSwitch"];
@@ -34,10 +35,10 @@ type Patch = { profile?: string; switches?: Record<string, string>; unset?: stri
 function patch(level: Level, verb: "set" | "unset", word: string, body: Patch) {
   return {
     command: shell(`coffer admin profile ${verb}`, level.name && [`--${level.kind}`, level.name], word),
-    run: (): Promise<LevelState> =>
+    run: (headers?: Condition): Promise<LevelState> =>
       level.kind === "cluster"
-        ? answer(admin.PATCH(LEVELS.cluster.route, { body }))
-        : answer(admin.PATCH(LEVELS[level.kind].route, { ...optionsFor(level), body })),
+        ? answer(admin.PATCH(LEVELS.cluster.route, { headers, body }))
+        : answer(admin.PATCH(LEVELS[level.kind].route, { ...optionsFor(level), headers, body })),
   };
 }
 

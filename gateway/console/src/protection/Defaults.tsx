@@ -1,6 +1,7 @@
 import { Button, Group } from "@mantine/core";
 import type { ReactNode } from "react";
 import { admin, type Schema } from "../api/admin";
+import { NONE, undoing } from "../api/revisions";
 import { useSession } from "../session/useSession";
 import { act } from "../ui/notices";
 import { common } from "../ui/texts";
@@ -31,7 +32,7 @@ function Default({ policy, account, removable }: { policy: string; account?: str
     act(
       () => admin.DELETE("/v1/protection/default", { params: { query: { account } } }),
       t.defaultRemoved,
-      () => admin.PUT("/v1/protection/default", { body: { policy, account } }),
+      undoing(NONE, (headers) => admin.PUT("/v1/protection/default", { headers, body: { policy, account } })),
     );
   return (
     <Group gap="xs" wrap="nowrap">

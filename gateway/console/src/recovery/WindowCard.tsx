@@ -2,6 +2,7 @@ import { Alert, Button, Group, NativeSelect, Text, TextInput } from "@mantine/co
 import { TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { admin, answer } from "../api/admin";
+import { type Condition, replacing } from "../api/revisions";
 import { bytes, exactTime } from "../language/format";
 import { shell } from "../ui/Command";
 import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
@@ -15,8 +16,8 @@ import { exactLength, inWholeUnits, lengthArgument, UNITS, type Unit } from "./t
 
 const SUGGESTED_SECONDS = 14 * UNITS.day;
 
-const setLength = (bucket: string, seconds: number) =>
-  admin.PUT("/v1/buckets/{bucket}/window", { ...about(bucket), body: { length: lengthArgument(seconds) } });
+const setLength = (bucket: string, seconds: number, headers?: Condition) =>
+  admin.PUT("/v1/buckets/{bucket}/window", { ...about(bucket), headers, body: { length: lengthArgument(seconds) } });
 
 export function WindowCard({ window }: { window: RecoveryWindow }) {
   const { bucket, lengthSeconds, nextLengthSeconds, nextLengthFrom, earliest, deleted } = window;
@@ -86,8 +87,10 @@ export function WindowCard({ window }: { window: RecoveryWindow }) {
 export function KeepLength({ bucket }: { bucket: string }) {
   const window = useWindow(bucket).data;
   if (!window?.nextLengthFrom || window.deleted || !window.routes.includes("SetRecoveryWindow")) return null;
+  const keep = () =>
+    replacing(window.revision, (condition) => setLength(window.bucket, window.lengthSeconds, condition));
   return (
-    <Button variant="default" size="xs" onClick={() => act(() => setLength(window.bucket, window.lengthSeconds))}>
+    <Button variant="default" size="xs" onClick={() => act(keep)}>
       {t.keepLength(exactLength(window.lengthSeconds))}
     </Button>
   );

@@ -1,11 +1,13 @@
 import { Menu, Text, TextInput } from "@mantine/core";
-import { admin, type Schema, useAdmin } from "../api/admin";
+import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
+import { NONE, revised } from "../api/revisions";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { textColumn } from "../ui/columns";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
@@ -56,13 +58,23 @@ function Assign({ before, onClose }: { before?: Claim; onClose: () => void }) {
   const form = useForm({ place: before ? placeOf(before) : "", accounts: before?.accounts.join(", ") ?? "" });
   const { place, accounts } = form.values;
   const [remote = "", name = "", ...rest] = place.trim().split("/");
+  const read = async () => {
+    const { items } = await answer(admin.GET("/v1/remote-buckets"));
+    const namesakes = items.filter(({ bucket }) => bucket.toLowerCase() === name.toLowerCase());
+    // Two remotes can lead to the same store, and the bucket is then listed under the other one.
+    return revised(namesakes.find((claim) => claim.remote === remote) ?? namesakes[0]);
+  };
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.assign}
       submit={common.save}
       disabled={!remote || !name || rest.length > 0}
       onClose={onClose}
-      onSubmit={() => admin.PUT(ROUTE, { params: { path: { remote, name } }, body: { accounts } })}
+      revision={before ? before.revision : NONE}
+      subject={place.trim()}
+      read={read}
+      mine={{ remote, bucket: name, accounts: accounts.split(/[\s,]+/).filter(Boolean) }}
+      onSubmit={(headers) => admin.PUT(ROUTE, { params: { path: { remote, name } }, headers, body: { accounts } })}
       command={shell("coffer admin remote assign", place.trim(), accounts)}
     >
       <TextInput
@@ -74,7 +86,7 @@ function Assign({ before, onClose }: { before?: Claim; onClose: () => void }) {
         {...form.text("place")}
       />
       <TextInput label={t.accounts} description={t.assignHint} required {...form.text("accounts")} />
-    </FormDialog>
+    </RevisedDialog>
   );
 }
 

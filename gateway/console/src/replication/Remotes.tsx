@@ -2,6 +2,7 @@ import { Checkbox, Menu, PasswordInput, SimpleGrid, Text, Textarea, TextInput } 
 import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
+import { NONE, replacing } from "../api/revisions";
 import { exactSize, parseBandwidth } from "../language/amounts";
 import { bytes } from "../language/format";
 import { useSession } from "../session/useSession";
@@ -126,7 +127,11 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
       submit={common.save}
       disabled={taken || unreadable}
       onClose={onClose}
-      onSubmit={() => admin.PUT("/v1/remotes/{remote}", { ...of(name), body })}
+      onSubmit={() =>
+        replacing(before ? undefined : NONE, (headers) =>
+          admin.PUT("/v1/remotes/{remote}", { ...of(name), headers, body }),
+        )
+      }
       command={command}
     >
       {!before && <TextInput label={common.name} error={taken && t.taken} required data-autofocus {...text("name")} />}

@@ -1,7 +1,8 @@
 import { Menu, Text, TextInput } from "@mantine/core";
 import { CopyCheck } from "lucide-react";
-import { admin, type Schema } from "../api/admin";
+import { admin, answer, type Schema } from "../api/admin";
 import type { Rows } from "../api/queries";
+import { NONE, revised } from "../api/revisions";
 import { count, duration } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
@@ -9,6 +10,7 @@ import { numberColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Dialog, FormDialog, useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { menuColumn } from "../ui/RowMenu";
 import { useForm } from "../ui/useForm";
 import { Facts } from "../ui/values";
@@ -122,13 +124,22 @@ function Start({ given, onClose }: { given?: string; onClose: () => void }) {
   const { typed, to, prefix } = form.values;
   const bucket = given ?? typed.trim();
   const destination = to.trim();
+  const read = async () => {
+    const { items } = await answer(admin.GET("/v1/buckets/{bucket}/replication", ofBucket(bucket)));
+    return revised(items.find((one) => one.destination === destination.replace(/\/$/, "")));
+  };
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.start}
       submit={t.begin}
       onClose={onClose}
-      onSubmit={() =>
-        admin.PUT("/v1/buckets/{bucket}/replication", { ...ofBucket(bucket), body: { destination, prefix } })
+      revision={NONE}
+      subject={`${bucket} ${destination}`}
+      read={read}
+      show={(stored) => ({ destination: stored.destination, state: stored.state })}
+      mine={{ destination, prefix }}
+      onSubmit={(headers) =>
+        admin.PUT("/v1/buckets/{bucket}/replication", { ...ofBucket(bucket), headers, body: { destination, prefix } })
       }
       command={shell("coffer admin replication start", bucket, destination, prefix && ["--prefix", prefix])}
     >
@@ -136,6 +147,6 @@ function Start({ given, onClose }: { given?: string; onClose: () => void }) {
       {!given && <TextInput label={t.bucket} required data-autofocus {...form.text("typed")} />}
       <RemoteBucketInput label={t.destination} description={t.destinationHint} {...form.value("to")} />
       <TextInput label={t.prefix} {...form.text("prefix")} />
-    </FormDialog>
+    </RevisedDialog>
   );
 }

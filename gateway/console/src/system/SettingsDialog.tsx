@@ -1,6 +1,7 @@
 import { Checkbox, Textarea, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
+import { NONE, replacing } from "../api/revisions";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone, showFailure } from "../ui/notices";
@@ -79,7 +80,9 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
       set: Object.fromEntries(set.map((field) => [`${name}.${field.name}`, entered(field)])),
       unset: unset.map((field) => `${name}.${field.name}`).join(","),
     };
-    const { tests, problems } = await answer(admin.POST("/v1/config", { body }));
+    const { tests, problems } = await answer(
+      replacing(isPattern(section) ? NONE : undefined, (headers) => admin.POST("/v1/config", { headers, body })),
+    );
     if (problems.length > 0) showFailure(new Error(problems.map((one) => `${one.host}: ${one.problem}`).join("; ")));
     else showDone([t.settingsSaved, ...tests.map(({ result }) => result)].join(" "));
   };

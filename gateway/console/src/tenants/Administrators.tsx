@@ -8,7 +8,7 @@ import { isSelf, pageOf } from "../people/entity";
 import { HandOver } from "../people/HandOver";
 import { Hint, type Open, SectionButton, stateColumn } from "../people/parts";
 import { t as people } from "../people/texts";
-import { apply, useChanges } from "../people/useChanges";
+import { apply, restoring, useChanges } from "../people/useChanges";
 import { signInColumn } from "../people/users/UserItems";
 import { useSession } from "../session/useSession";
 import { textColumn } from "../ui/columns";
@@ -39,7 +39,7 @@ export function Administrators({ tenant, open }: { tenant: string; open: Open })
           apply(
             setOperator(userOf(found), "NONE"),
             t.roleRevoked(found.name),
-            setOperator(userOf(found), found.operator),
+            restoring(setOperator(userOf(found), found.operator)),
           )
         }
       >

@@ -1,8 +1,10 @@
 import { Checkbox, NativeSelect, SimpleGrid, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { admin, type Schema, useAdmin } from "../api/admin";
+import { admin, answer, type Schema, useAdmin } from "../api/admin";
+import { NONE, revised } from "../api/revisions";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
+import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { ITEMS, type Item, itemName, REQUESTS, TRAFFIC, unitOf } from "./items";
 import { editablePrice, parsePrice } from "./money";
@@ -63,16 +65,24 @@ export function EditPrices({ month: proposed, base, onClose }: Props & { base: P
   const existing = useAdmin("get", "/v1/protection/policies").data?.items.map((policy) => policy.name) ?? [];
   const names = [...new Set([...existing, ...Object.keys(base?.policies ?? {})])].sort();
   const { force, missing, box } = useConsent(month);
-  const body = { ...items.given, currency, unit, policies: policies.given, force };
+  const prices = { currency, unit, ...items.given, policies: policies.given };
+  const editing = proposed === base?.from;
+  const read = async () => revised((await answer(admin.GET("/v1/prices"))).items.find(({ from }) => from === month));
   const field = (item: Item) => items.field(item, itemName(item), unitOf(item, unit), t.free);
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.priceList}
       size="lg"
       submit={common.save}
       onClose={onClose}
       disabled={missing || items.invalid || policies.invalid}
-      onSubmit={() => admin.PUT("/v1/prices/{month}", { params: { path: { month } }, body })}
+      revision={editing ? base.revision : NONE}
+      subject={month}
+      read={read}
+      mine={{ from: month, ...prices }}
+      onSubmit={(headers) =>
+        admin.PUT("/v1/prices/{month}", { params: { path: { month } }, headers, body: { ...prices, force } })
+      }
       command={shell(
         "coffer admin price set",
         ["--from", month, currency && ["--currency", currency], "--unit", unit],
@@ -87,7 +97,7 @@ export function EditPrices({ month: proposed, base, onClose }: Props & { base: P
           data={monthOptions(month, 12)}
           value={month}
           onChange={(event) => setMonth(event.target.value)}
-          disabled={proposed === base?.from}
+          disabled={editing}
         />
         <TextInput
           label={t.currency}
@@ -117,7 +127,7 @@ export function EditPrices({ month: proposed, base, onClose }: Props & { base: P
       </SimpleGrid>
       <SimpleGrid cols={2}>{[...REQUESTS, ...TRAFFIC].map(field)}</SimpleGrid>
       {box}
-    </FormDialog>
+    </RevisedDialog>
   );
 }
 

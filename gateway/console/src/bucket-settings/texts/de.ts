@@ -17,8 +17,6 @@ export const de: typeof en = {
   document: "Dokument",
   notJson: "Das Dokument ist kein JSON-Objekt. Das Formular erscheint wieder, sobald Sie es korrigieren.",
   unknownShape: "Das Formular kann dieses Dokument nicht darstellen, aber Sie können es als Text weiter bearbeiten.",
-  changedMeanwhile:
-    "Jemand anderes hat diese Einstellung geändert, deshalb wurde nichts gespeichert. Schließen Sie das Formular und öffnen Sie es erneut.",
   takesOver: "Wenn Sie ohne Änderung speichern, übernehmen Sie diese Einstellung. Es gelten dann Ihre Rechte.",
   switchedOff: (setting, source) => `Ein Administrator hat dies abgeschaltet (${setting}, Quelle: ${source}).`,
   versioning: "Versionierung",

@@ -16,7 +16,6 @@ export const en = {
   document: "Document",
   notJson: "The document is not a JSON object. The form returns when you correct it.",
   unknownShape: "The form cannot show this document, but you can continue to edit it as text.",
-  changedMeanwhile: "Somebody else has changed this setting, so nothing was saved. Close the form and open it again.",
   takesOver: "Saving without a change takes this setting over. Its work then runs with your rights.",
   switchedOff: (setting: string, source: string) =>
     `An administrator has switched this off (${setting}, from ${source}).`,

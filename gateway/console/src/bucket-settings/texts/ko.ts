@@ -17,7 +17,6 @@ export const ko: typeof en = {
   document: "문서",
   notJson: "문서가 JSON 객체가 아닙니다. 수정하면 양식이 다시 표시됩니다.",
   unknownShape: "이 문서는 양식으로 표시할 수 없지만 텍스트로 계속 편집할 수 있습니다.",
-  changedMeanwhile: "다른 사람이 이 설정을 변경하여 저장하지 않았습니다. 양식을 닫았다가 다시 여세요.",
   takesOver: "변경 없이 저장하면 이 설정을 인계받습니다. 이후 작업은 내 권한으로 실행됩니다.",
   switchedOff: (setting, source) => `관리자가 이 기능을 껐습니다(${setting}, 출처: ${source}).`,
   versioning: "버전 관리",

@@ -16,7 +16,6 @@ export const de: typeof en = {
   accounts: "Konten",
   accountsHint:
     "Die Konten, die es nutzen dürfen, durch Kommas getrennt, oder * für alle. Ohne Angabe darf es nur Ihres.",
-  nameHint: "Ein vorhandenes Ziel mit diesem Namen wird ersetzt.",
   user: "Benutzer",
   password: "Passwort oder Token",
   ca: "Vertrauenswürdige Zertifikate (PEM)",

@@ -12,7 +12,6 @@ export const en = {
   format: "Message format",
   accounts: "Accounts",
   accountsHint: "The accounts that may use it, separated by commas, or * for all. Without any, only yours may.",
-  nameHint: "An existing target with this name is replaced.",
   user: "User",
   password: "Password or token",
   ca: "Certificates to trust (PEM)",

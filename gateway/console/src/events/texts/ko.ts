@@ -15,7 +15,6 @@ export const ko: typeof en = {
   accounts: "계정",
   accountsHint:
     "사용할 수 있는 계정을 쉼표로 구분하거나 모두 허용하려면 *를 입력하세요. 비워 두면 내 계정만 사용합니다.",
-  nameHint: "같은 이름의 기존 대상은 교체됩니다.",
   user: "사용자",
   password: "비밀번호 또는 토큰",
   ca: "신뢰할 인증서(PEM)",

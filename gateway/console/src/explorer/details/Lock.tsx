@@ -1,13 +1,15 @@
 import { Checkbox, NativeSelect, Radio, SimpleGrid, Stack, Switch, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { s3 } from "../../api/s3";
-import { toXml } from "../../api/xml";
+import { isRefusal } from "../../api/http";
+import { type Condition, NONE, type Revised, revisionOf } from "../../api/revisions";
+import { rootOf, s3 } from "../../api/s3";
+import { child, text, toXml } from "../../api/xml";
 import { exactTime } from "../../language/format";
 import { CountInput } from "../../ui/amountInputs";
 import { shell } from "../../ui/Command";
 import { clockChangeNote } from "../../ui/clockChange";
-import { FormDialog } from "../../ui/Dialog";
-import { act } from "../../ui/notices";
+import { act, showFailure } from "../../ui/notices";
+import { RevisedDialog } from "../../ui/RevisedDialog";
 import { common } from "../../ui/texts";
 import { Facts } from "../../ui/values";
 import { type Place, useHasObjectLock } from "../store/objects";
@@ -33,6 +35,32 @@ function eventHoldOf(headers: Headers): Duration | undefined {
   const years = headers.get("x-amz-object-lock-event-hold-duration-years");
   return days || years ? { length: Number(days ?? years), unit: days ? "Days" : "Years" } : undefined;
 }
+
+/** A person who may not read the retention replaces it unseen. */
+async function readRetention({ bucket, key, versionId }: Place): Promise<Revised<Retention | undefined>> {
+  const query = { retention: "", versionId };
+  const call = { method: "GET", bucket, key, query, action: "s3:GetObjectRetention" } as const;
+  try {
+    const response = await s3(call);
+    const root = await rootOf(response, call);
+    const until = Date.parse(text(root, "RetainUntilDate"));
+    const duration = child(root, "EventHoldDuration")?.firstElementChild;
+    const eventHold = duration ? { length: Number(duration.textContent), unit: duration.localName } : undefined;
+    const document = until > Date.now() ? { mode: text(root, "Mode"), until, eventHold } : undefined;
+    return { document, revision: revisionOf(response) };
+  } catch (error) {
+    if (isRefusal(error, "NoSuchObjectLockConfiguration")) return { document: undefined, revision: NONE };
+    if (isRefusal(error, "AccessDenied")) return { document: undefined };
+    throw error;
+  }
+}
+
+/** In the shape in which the form sends it. */
+const asDocument = ({ mode, until, eventHold }: Retention) => ({
+  Mode: mode,
+  RetainUntilDate: new Date(until).toISOString(),
+  EventHoldDuration: eventHold && { [eventHold.unit]: eventHold.length },
+});
 
 function describe({ mode, until, eventHold }: Retention): string {
   const name = mode === "COMPLIANCE" ? t.compliance : t.governance;
@@ -66,7 +94,10 @@ export function Lock({ place, file, open, can }: PartProps) {
       () => setHold(held),
     );
   const edit = () =>
-    open((close) => <RetentionDialog version={version} can={can} before={retention} onClose={close} />);
+    readRetention(version).then(
+      (stored) => open((close) => <RetentionDialog version={version} can={can} stored={stored} onClose={close} />),
+      showFailure,
+    );
   return (
     <Part title={t.lock} edit={can("s3:PutObjectRetention") && [t.editRetention, edit]}>
       <Facts
@@ -84,8 +115,15 @@ function localTime(moment: number): string {
   return new Date(moment - new Date(moment).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
 
-function RetentionDialog(props: { version: Place; before?: Retention; can: PartProps["can"]; onClose: () => void }) {
-  const { version, before, can, onClose } = props;
+interface DialogProps {
+  version: Place;
+  stored: Revised<Retention | undefined>;
+  can: PartProps["can"];
+  onClose: () => void;
+}
+
+function RetentionDialog({ version, stored, can, onClose }: DialogProps) {
+  const before = stored.document;
   const [mode, setMode] = useState(before?.mode ?? "GOVERNANCE");
   const [typed, setTyped] = useState<string>();
   const [bypass, setBypass] = useState(false);
@@ -105,18 +143,18 @@ function RetentionDialog(props: { version: Place; before?: Retention; can: PartP
   const retention = mode === "NONE" ? {} : wanted;
   const final = before && (before.mode === "COMPLIANCE" || !can("s3:BypassGovernanceRetention"));
   const { bucket, key, versionId } = version;
-  const save = () =>
+  const save = (condition: Condition) =>
     s3({
       method: "PUT",
       bucket,
       key,
       query: { retention: "", versionId },
-      headers: bypass ? BYPASS : undefined,
+      headers: { ...condition, ...(bypass && BYPASS) },
       body: toXml("Retention", retention),
       action: bypass ? "s3:BypassGovernanceRetention" : "s3:PutObjectRetention",
     });
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.editRetention}
       submit={common.save}
       confirmWith={mode === "COMPLIANCE" ? "COMPLIANCE" : undefined}
@@ -126,6 +164,10 @@ function RetentionDialog(props: { version: Place; before?: Retention; can: PartP
         ["--retention", JSON.stringify(retention)],
         bypass && "--bypass-governance-retention",
       )}
+      revision={stored.revision}
+      read={() => readRetention(version)}
+      show={asDocument}
+      mine={retention}
       onSubmit={save}
       onClose={onClose}
     >
@@ -188,6 +230,6 @@ function RetentionDialog(props: { version: Place; before?: Retention; can: PartP
       {before && !final && (
         <Checkbox label={t.bypass} description={t.bypassText} checked={bypass} onChange={() => setBypass(!bypass)} />
       )}
-    </FormDialog>
+    </RevisedDialog>
   );
 }

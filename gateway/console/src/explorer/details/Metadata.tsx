@@ -1,12 +1,12 @@
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import { shell } from "../../ui/Command";
-import { FormDialog } from "../../ui/Dialog";
+import { RevisedDialog } from "../../ui/RevisedDialog";
 import { common } from "../../ui/texts";
 import { Facts } from "../../ui/values";
 import { usePast } from "../past";
 import { keptHeaders, replaceAttributes } from "../store/copying";
-import { type Head, METADATA, type Pair, type Place } from "../store/objects";
+import { type Head, head, METADATA, type Pair, type Place } from "../store/objects";
 import { t } from "../texts";
 import { hasRepeatedName, PairsInput } from "./PairsInput";
 import { awsTarget, Part, type PartProps, Remark } from "./Part";
@@ -35,6 +35,12 @@ function metadataOf(file: Head): Pair[] {
 
 function contentHeadersOf(file: Head): Pair[] {
   return Object.entries(file.attributes).filter(([name]) => !name.startsWith(METADATA));
+}
+
+/** The attributes as people read them. */
+function decoded(attributes: Record<string, string>) {
+  const decode = (name: string, value: string) => (name.startsWith(METADATA) ? decodeWord(value) : fromBytes(value));
+  return Object.fromEntries(Object.entries(attributes).map(([name, value]) => [name, decode(name, value)]));
 }
 
 export function Metadata({ place, file, open, can }: PartProps) {
@@ -73,12 +79,16 @@ function MetadataDialog({ place, file, onClose }: { place: Place; file: Head; on
     ["--metadata", JSON.stringify(Object.fromEntries(metadata.map(([name, value]) => [name, encodeWord(value)])))],
   );
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.editMetadata}
       submit={common.save}
       disabled={hasRepeatedName(metadata)}
       command={command}
-      onSubmit={() => replaceAttributes(place, file, attributes)}
+      revision={file.revision}
+      read={() => head(place).then((document) => ({ document, revision: document.revision }))}
+      show={(stored: Head) => ({ ETag: stored.etag, ...decoded(stored.attributes) })}
+      mine={{ ETag: file.etag, ...decoded(attributes) }}
+      onSubmit={(condition, stored = file) => replaceAttributes(place, stored, attributes, condition)}
       onClose={onClose}
     >
       {EDITED_HEADERS.map((label, index) => {
@@ -100,6 +110,6 @@ function MetadataDialog({ place, file, onClose }: { place: Place; file: Head; on
         pattern="[\w!#$%&'*+.^`~\|\-]+"
       />
       <Remark>{t.metadataNote}</Remark>
-    </FormDialog>
+    </RevisedDialog>
   );
 }

@@ -1,11 +1,12 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { isRefusal } from "../../api/http";
+import type { Condition, Revised } from "../../api/revisions";
 import { s3 } from "../../api/s3";
 import { toXml } from "../../api/xml";
 import { shell } from "../../ui/Command";
-import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
+import { RevisedDialog } from "../../ui/RevisedDialog";
 import { common } from "../../ui/texts";
 import { Facts } from "../../ui/values";
 import { type Pair, type Place, tagsOf } from "../store/objects";
@@ -35,32 +36,33 @@ export function Tags({ place, open, can }: PartProps) {
         <Remark>{common.withheld}</Remark>
       ) : (
         <Loaded query={query} height={20}>
-          {(tags) => (tags.length ? <Facts facts={tags} /> : <Remark>{t.none}</Remark>)}
+          {({ document: tags }) => (tags.length ? <Facts facts={tags} /> : <Remark>{t.none}</Remark>)}
         </Loaded>
       )}
     </Part>
   );
 }
 
-function TagsDialog({ place, before, onClose }: { place: Place; before: Pair[]; onClose: () => void }) {
-  const [tags, setTags] = useState<Pair[]>(before.length ? before : [["", ""]]);
+function TagsDialog({ place, before, onClose }: { place: Place; before: Revised<Pair[]>; onClose: () => void }) {
+  const [tags, setTags] = useState<Pair[]>(before.document.length ? before.document : [["", ""]]);
   const set = tags.map(([Key, Value]) => ({ Key, Value }));
   const body = toXml("Tagging", { TagSet: { Tag: set } });
-  const save = async () => {
-    // S3 has no conditional write for tags.
-    if (JSON.stringify(await tagsOf(place)) !== JSON.stringify(before)) throw new Error(t.changedMeanwhile);
-    await s3({ method: "PUT", ...place, query: { tagging: "" }, body, action: "s3:PutObjectTagging" });
-  };
+  const save = (headers: Condition) =>
+    s3({ method: "PUT", ...place, query: { tagging: "" }, headers, body, action: "s3:PutObjectTagging" });
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.editTags}
       submit={common.save}
       disabled={hasRepeatedName(tags)}
       command={shell("aws s3api put-object-tagging", awsTarget(place), "--tagging", JSON.stringify({ TagSet: set }))}
+      revision={before.revision}
+      read={() => tagsOf(place)}
+      show={Object.fromEntries}
+      mine={Object.fromEntries(tags)}
       onSubmit={save}
       onClose={onClose}
     >
       <PairsInput pairs={tags} onChange={setTags} add={t.addTag} />
-    </FormDialog>
+    </RevisedDialog>
   );
 }

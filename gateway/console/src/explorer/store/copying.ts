@@ -1,4 +1,5 @@
 import { isRefusal } from "../../api/http";
+import type { Condition } from "../../api/revisions";
 import { s3, s3Xml } from "../../api/s3";
 import { text, toXml } from "../../api/xml";
 import type { Job } from "../job";
@@ -20,11 +21,13 @@ interface Options {
   attributes?: Record<string, string>;
   /** The ETag that the target must still have when the copy replaces it. The copy then keeps the target's owner, ACL, tags and encryption. */
   replaces?: string;
+  /** The revision that the replaced target must still have. */
+  condition?: Condition;
   job?: Job;
 }
 
-function targetCondition({ overwrite, replaces }: Options): Record<string, string> {
-  if (replaces) return { "If-Match": replaces, "x-coffer-keep": "protection" };
+function targetCondition({ overwrite, replaces, condition }: Options): Record<string, string> {
+  if (replaces) return { "If-Match": replaces, "x-coffer-keep": "protection", ...condition };
   return overwrite ? {} : { "If-None-Match": "*" };
 }
 
@@ -53,7 +56,7 @@ export async function copyFile(from: Place, source: Head, to: Place, options: Op
     await s3Xml({ method: "PUT", ...to, headers, action: WRITE });
   } catch (error) {
     if (source.size <= MAX_SINGLE_COPY || !isRefusal(error, "InvalidRequest", "EntityTooLarge")) throw error;
-    const tags = source.headers.has("x-amz-tagging-count") && !options.replaces ? await tagsOf(from) : [];
+    const tags = source.headers.has("x-amz-tagging-count") && !options.replaces ? (await tagsOf(from)).document : [];
     const tagging = tags.map((tag) => tag.map(encodeURIComponent).join("=")).join("&");
     const protection = options.replaces ? targetCondition(options) : {};
     const properties = { ...kept, ...(options.attributes ?? source.attributes), ...protection };
@@ -71,11 +74,9 @@ function explainConflict(error: unknown): never {
   throw isRefusal(error, "PreconditionFailed") ? new Error(t.changedMeanwhile) : error;
 }
 
-/** Copies a file onto itself. No condition of S3 covers another's edit of the attributes, so they are compared first. */
-export async function replaceAttributes(place: Place, file: Head, attributes: Record<string, string>) {
-  const present = await head(place);
-  if (JSON.stringify(present.attributes) !== JSON.stringify(file.attributes)) throw new Error(t.changedMeanwhile);
-  await copyFile(place, file, place, { overwrite: true, replaces: file.etag, attributes }).catch(explainConflict);
+/** Copies a file onto itself. */
+export function replaceAttributes(place: Place, file: Head, attributes: Record<string, string>, condition: Condition) {
+  return copyFile(place, file, place, { overwrite: true, replaces: file.etag, attributes, condition });
 }
 
 async function copyInParts(

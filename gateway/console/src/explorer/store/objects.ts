@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { isRefusal, Refusal } from "../../api/http";
-import { s3, s3Xml } from "../../api/s3";
+import { REVISION, type Revised, revisionOf } from "../../api/revisions";
+import { rootOf, s3, s3Xml } from "../../api/s3";
 import { child, children, text } from "../../api/xml";
 import { t } from "../texts";
 
@@ -22,6 +23,8 @@ export interface Head {
   /** The content headers and the user's metadata, as a write would send them. */
   attributes: Record<string, string>;
   headers: Headers;
+  /** That of the attributes and the bytes. */
+  revision: string | undefined;
 }
 
 export const METADATA = "x-amz-meta-";
@@ -34,7 +37,8 @@ export function picked(headers: Headers, wanted: (name: string) => boolean): Rec
 /** A response to HEAD has no error document, so this supplies the sentences. */
 export async function head({ bucket, key, versionId }: Place): Promise<Head> {
   const action = versionId ? "s3:GetObjectVersion" : "s3:GetObject";
-  const { headers } = await s3({ method: "HEAD", bucket, key, query: { versionId }, action }).catch((error) => {
+  const call = { method: "HEAD", bucket, key, query: { versionId }, headers: { [REVISION]: "true" }, action } as const;
+  const response = await s3(call).catch((error) => {
     if (!isRefusal(error)) throw error;
     const known: Record<number, Pair> = {
       400: ["InvalidRequest", t.needsCustomerKey],
@@ -44,6 +48,7 @@ export async function head({ bucket, key, versionId }: Place): Promise<Head> {
     const words = known[error.status];
     throw words ? new Refusal(error.status, ...words, error.requestId, error.permission) : error;
   });
+  const { headers } = response;
   const attributes = picked(headers, (name) => CONTENT_HEADERS.includes(name) || name.startsWith(METADATA));
   const caching = headers.get("x-coffer-stored-cache-control");
   return {
@@ -54,6 +59,7 @@ export async function head({ bucket, key, versionId }: Place): Promise<Head> {
     versionId: headers.get("x-amz-version-id") ?? undefined,
     attributes: caching ? { ...attributes, "cache-control": caching } : attributes,
     headers,
+    revision: revisionOf(response),
   };
 }
 
@@ -63,10 +69,12 @@ export function useHead(place: Place) {
   return useQuery({ queryKey: ["objects", place.bucket, "head", place.key], queryFn, gcTime: 0 });
 }
 
-export async function tagsOf({ bucket, key, versionId }: Place): Promise<Pair[]> {
+export async function tagsOf({ bucket, key, versionId }: Place): Promise<Revised<Pair[]>> {
   const action = versionId ? "s3:GetObjectVersionTagging" : "s3:GetObjectTagging";
-  const root = await s3Xml({ method: "GET", bucket, key, query: { tagging: "", versionId }, action });
-  return children(child(root, "TagSet"), "Tag").map((tag) => [text(tag, "Key"), text(tag, "Value")]);
+  const call = { method: "GET", bucket, key, query: { tagging: "", versionId }, action } as const;
+  const response = await s3(call);
+  const tags = children(child(await rootOf(response, call), "TagSet"), "Tag");
+  return { document: tags.map((tag) => [text(tag, "Key"), text(tag, "Value")]), revision: revisionOf(response) };
 }
 
 /** A field of a bucket's setting; undefined if the setting is absent or the person may not read it. */

@@ -1,24 +1,24 @@
 import { Checkbox } from "@mantine/core";
-import { type Schema, useAdmin } from "../../api/admin";
+import { admin, answer, type Schema, useAdmin } from "../../api/admin";
+import { revised } from "../../api/revisions";
 import { Lines } from "../../bucket-settings/fields";
 import { t as settings } from "../../bucket-settings/texts";
 import { useSession } from "../../session/useSession";
-import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
 import { Section } from "../../ui/Page";
+import { RevisedDialog } from "../../ui/RevisedDialog";
 import { common } from "../../ui/texts";
 import { useForm } from "../../ui/useForm";
 import { type Open, SectionButton } from "../parts";
 import { t } from "../texts";
-import { submitting } from "../useChanges";
 import { inAccount, setBlock } from "./changes";
 
-type Block = Schema["AccountBlock"];
+const ROUTE = "/v1/accounts/{account}/public-access-block";
 
 const FLAGS = ["blockPublicPolicy", "restrictPublicBuckets", "blockPublicAcls", "ignorePublicAcls"] as const;
 
 export function PublicAccess({ account, open }: { account: string; open: Open }) {
-  const query = useAdmin("get", "/v1/accounts/{account}/public-access-block", inAccount(account));
+  const query = useAdmin("get", ROUTE, inAccount(account));
   const stored = query.data;
   const edit = useSession().may("PutAccountBlock") && stored && (
     <SectionButton onClick={() => open((close) => <EditBlock account={account} stored={stored} onClose={close} />)}>
@@ -34,13 +34,29 @@ export function PublicAccess({ account, open }: { account: string; open: Open })
   );
 }
 
-function EditBlock({ account, stored, onClose }: { account: string; stored: Block; onClose: () => void }) {
-  const { values: block, flag: bind } = useForm(stored);
+interface EditProps {
+  account: string;
+  stored: Schema["AccountBlock"];
+  onClose: () => void;
+}
+
+function EditBlock({ account, stored: { revision, ...before }, onClose }: EditProps) {
+  const { values: block, flag: bind } = useForm(before);
+  const { command, run } = setBlock(account, block);
   return (
-    <FormDialog title={t.publicAccess} submit={common.save} onClose={onClose} {...submitting(setBlock(account, block))}>
+    <RevisedDialog
+      title={t.publicAccess}
+      submit={common.save}
+      onClose={onClose}
+      command={command}
+      revision={revision}
+      read={() => answer(admin.GET(ROUTE, inAccount(account))).then(revised)}
+      mine={block}
+      onSubmit={run}
+    >
       {FLAGS.map((flag) => (
         <Checkbox key={flag} label={settings[flag]} {...bind(flag)} />
       ))}
-    </FormDialog>
+    </RevisedDialog>
   );
 }

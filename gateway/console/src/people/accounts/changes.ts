@@ -41,12 +41,16 @@ export const setOwnership = (account: string, ownership: string): Change => ({
   run: () => admin.PUT(`${ACCOUNT}/ownership`, { ...inAccount(account), body: { ownership } }),
 });
 
-export function setBlock(account: string, block: Schema["AccountBlock"]): Change {
+type Block = Omit<Schema["AccountBlock"], "revision">;
+
+export function setBlock(account: string, block: Block): Change {
   const flags = Object.entries(block).flatMap(([flag, set]) => (set ? [flag] : []));
   const route = `${ACCOUNT}/public-access-block` as const;
   return {
     command: shell("coffer admin account block", account, flags.length ? flags : "none"),
-    run: () =>
-      flags.length ? admin.PUT(route, { ...inAccount(account), body: block }) : admin.DELETE(route, inAccount(account)),
+    run: (headers) =>
+      flags.length
+        ? admin.PUT(route, { ...inAccount(account), headers, body: block })
+        : admin.DELETE(route, { ...inAccount(account), headers }),
   };
 }

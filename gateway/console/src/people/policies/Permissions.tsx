@@ -1,6 +1,7 @@
 import { Anchor, Menu } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type RouteName, type Schema } from "../../api/admin";
+import { NONE, type Revised, replacing } from "../../api/revisions";
 import { useSession } from "../../session/useSession";
 import { textColumn } from "../../ui/columns";
 import { DataTable } from "../../ui/DataTable";
@@ -8,6 +9,7 @@ import { Dialog, FormDialog } from "../../ui/Dialog";
 import { JsonEditor } from "../../ui/JsonEditor";
 import { act, showDone, showFailure } from "../../ui/notices";
 import { Section } from "../../ui/Page";
+import { RevisedDialog } from "../../ui/RevisedDialog";
 import { menuColumn } from "../../ui/RowMenu";
 import { common } from "../../ui/texts";
 import { Name } from "../../ui/values";
@@ -17,7 +19,7 @@ import { about, type Entity, type Holder, KINDS, pageOf, ROUTES } from "../entit
 import { NameField, NamePicker } from "../fields";
 import { Hint, known, NameLink, type Open, SectionButton } from "../parts";
 import { t } from "../texts";
-import { apply, submitting } from "../useChanges";
+import { apply, restoring, submitting } from "../useChanges";
 import { PolicyComposer } from "./PolicyComposer";
 import { EditDocument } from "./PolicyEditor";
 import { pretty } from "./templates";
@@ -37,8 +39,8 @@ interface Props {
 
 const canHaveBoundary = (holder: Holder): holder is Entity<"user" | "role"> => holder.kind !== "group";
 
-async function inlineDocument(holder: Holder, name: string): Promise<object> {
-  return (await answer(admin.GET(`${ROUTES[holder.kind]}/inline-policies/{policy}`, about(holder, name)))).document;
+function inlineDocument(holder: Holder, name: string): Promise<Revised<object>> {
+  return answer(admin.GET(`${ROUTES[holder.kind]}/inline-policies/{policy}`, about(holder, name)));
 }
 
 /** The attached and inline policies of a user, group or role, and its permissions boundary. */
@@ -61,7 +63,7 @@ export function Permissions({ holder, shown, open }: Props) {
       onClose={close}
     />
   );
-  const writing = (close: () => void) => <AddInline holder={holder} taken={shown.inlinePolicies} onClose={close} />;
+  const writing = (close: () => void) => <AddInline holder={holder} onClose={close} />;
   const openInline = (name: string) =>
     inlineDocument(holder, name).then((stored) => {
       open((close) =>
@@ -75,7 +77,7 @@ export function Permissions({ holder, shown, open }: Props) {
           />
         ) : (
           <Dialog title={name} size="xl" onClose={close}>
-            <JsonEditor label={t.document} value={pretty(stored)} />
+            <JsonEditor label={t.document} value={pretty(stored.document)} />
           </Dialog>
         ),
       );
@@ -141,30 +143,36 @@ function takeAway(holder: Holder, { name, use }: Row) {
   const done = t.takenAway(name, holder.name);
   if (use === "attached") return apply(detach(holder, name), done, attach(holder, name));
   if (use === "boundary" && canHaveBoundary(holder)) {
-    return apply(setBoundary(holder, ""), done, setBoundary(holder, name));
+    return apply(setBoundary(holder, ""), done, restoring(setBoundary(holder, name)));
   }
   return act(async () => {
-    const document = JSON.stringify(await inlineDocument(holder, name));
-    await deleteInline(holder, name).run();
-    showDone(done, putInline(holder, name, document).run);
+    const { document, revision } = await inlineDocument(holder, name);
+    await replacing(revision, deleteInline(holder, name).run);
+    showDone(done, restoring(putInline(holder, name, JSON.stringify(document))).run);
   });
 }
 
-function AddInline({ holder, taken, onClose }: { holder: Holder; taken: string[]; onClose: () => void }) {
+function AddInline({ holder, onClose }: { holder: Holder; onClose: () => void }) {
   const [name, setName] = useState("");
   const [document, setDocument] = useState("");
+  const { command, run } = putInline(holder, name.trim(), document);
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.addInline}
       size="xl"
       submit={t.add}
       onClose={onClose}
-      {...submitting(putInline(holder, name.trim(), document))}
+      command={command}
+      revision={NONE}
+      subject={name.trim()}
+      read={() => inlineDocument(holder, name.trim())}
+      mine={document}
+      onSubmit={run}
     >
       <NameField value={name} onChange={setName} />
-      {taken.some((each) => each.toLowerCase() === name.trim().toLowerCase()) && <Hint>{t.replacesInline}</Hint>}
+
       <PolicyComposer account={holder.account} value={document} onChange={setDocument} />
-    </FormDialog>
+    </RevisedDialog>
   );
 }
 

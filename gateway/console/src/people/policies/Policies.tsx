@@ -3,6 +3,7 @@ import { FileLock2 } from "lucide-react";
 import { useState } from "react";
 import { useNavigate } from "react-router";
 import { admin, answer, type Schema, useAdmin } from "../../api/admin";
+import type { Revised } from "../../api/revisions";
 import { count } from "../../language/format";
 import { useSession } from "../../session/useSession";
 import { textColumn } from "../../ui/columns";
@@ -84,12 +85,12 @@ export function PolicyPage() {
   const [dialog, open] = useDialog();
   const query = useAdmin("get", ROUTES.policy, about(policy));
   const own = query.data?.builtIn === false;
-  const edit = (stored: object) =>
+  const edit = (stored: Revised<object>) =>
     open((close) => (
       <EditDocument
         name={policy.name}
         stored={stored}
-        read={async () => (await answer(admin.GET(ROUTES.policy, about(policy)))).document}
+        read={() => answer(admin.GET(ROUTES.policy, about(policy)))}
         change={(text) => updatePolicy(policy, text)}
         onClose={close}
       />
@@ -120,8 +121,7 @@ export function PolicyPage() {
             <Section
               title={t.document}
               actions={
-                own &&
-                may("UpdatePolicy") && <SectionButton onClick={() => edit(shown.document)}>{common.edit}</SectionButton>
+                own && may("UpdatePolicy") && <SectionButton onClick={() => edit(shown)}>{common.edit}</SectionButton>
               }
             >
               <JsonEditor label={t.document} value={pretty(shown.document)} />

@@ -2,9 +2,10 @@ import { Group, Input, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import { useAdmin } from "../../api/admin";
-import { FormDialog } from "../../ui/Dialog";
+import type { Revised } from "../../api/revisions";
 import { causeOf } from "../../ui/Failure";
 import { JsonEditor } from "../../ui/JsonEditor";
+import { RevisedDialog } from "../../ui/RevisedDialog";
 import { common } from "../../ui/texts";
 import { State } from "../../ui/values";
 import { t } from "../texts";
@@ -50,40 +51,30 @@ export function PolicyEditor({ trust = false, value, onChange }: Props) {
 interface EditProps {
   name: string;
   trust?: boolean;
-  stored: object;
+  stored: Revised<object>;
   /** Reads the document as it is stored now. */
-  read: () => Promise<object>;
+  read: () => Promise<Revised<object>>;
   change: (document: string) => Change;
   onClose: () => void;
 }
 
-/** Replaces the document of a managed, inline or trust policy. If somebody else has changed it meanwhile, the person first sees their version. */
+/** Replaces the document of a managed, inline or trust policy.  */
 export function EditDocument({ name, trust, stored, read, change, onClose }: EditProps) {
-  const [document, setDocument] = useState(() => pretty(stored));
-  const [theirs, setTheirs] = useState<string>();
+  const [document, setDocument] = useState(() => pretty(stored.document));
   const { command, run } = change(document);
-  const save = async () => {
-    const present = pretty(await read());
-    if (present === (theirs ?? pretty(stored))) return run();
-    setTheirs(present);
-    throw new Error(t.changedMeanwhile);
-  };
   return (
-    <FormDialog
+    <RevisedDialog
       title={t.editTitle(name)}
       size="xl"
       submit={common.save}
       onClose={onClose}
       command={command}
-      onSubmit={save}
+      revision={stored.revision}
+      read={read}
+      mine={document}
+      onSubmit={run}
     >
       <PolicyEditor trust={trust} value={document} onChange={setDocument} />
-      {theirs && (
-        <Stack gap={6}>
-          <Input.Label labelElement="div">{t.storedNow}</Input.Label>
-          <JsonEditor label={t.storedNow} value={theirs} />
-        </Stack>
-      )}
-    </FormDialog>
+    </RevisedDialog>
   );
 }

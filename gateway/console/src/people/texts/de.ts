@@ -58,9 +58,6 @@ export const de: typeof en = {
   inAllAccounts: "In allen Konten",
   partlyDone: "Die ersten Schritte sind erledigt. Schlägt einer fehl, korrigieren Sie ihn und senden Sie erneut ab.",
   deleteTitle: (name) => `${name} löschen?`,
-  changedMeanwhile:
-    "Jemand anderes hat diese Richtlinie geändert, deshalb wurde nichts gespeichert. Übernehmen Sie die Änderungen in Ihren Text und speichern Sie erneut.",
-  storedNow: "Jetzt gespeichert",
   editTitle: (name) => `${name} bearbeiten`,
   deleted: (name) => `${name} wurde gelöscht.`,
   nowEnabled: (name) => `${name} ist aktiviert.`,
@@ -129,7 +126,6 @@ export const de: typeof en = {
   attachPolicies: "Richtlinien zuweisen",
   addInline: "Inline-Richtlinie hinzufügen",
   withInline: "Zugriff auf einen Bucket oder Ordner geben",
-  replacesInline: "Dies ersetzt die gleichnamige Inline-Richtlinie.",
   setBoundary: "Grenze setzen",
   boundaryPurpose:
     "Eine Berechtigungsgrenze erlaubt selbst nichts. Sie beschränkt alle anderen Richtlinien auf die Aktionen, die auch sie erlaubt.",

@@ -54,9 +54,6 @@ export const en = {
   inAllAccounts: "In all accounts",
   partlyDone: "The first steps are done. If one fails, correct it and submit again to continue.",
   deleteTitle: (name: string) => `Delete ${name}?`,
-  changedMeanwhile:
-    "Somebody else has changed this policy, so nothing was saved. Copy their changes into your text, and save again.",
-  storedNow: "Stored now",
   editTitle: (name: string) => `Edit ${name}`,
   deleted: (name: string) => `${name} was deleted.`,
   nowEnabled: (name: string) => `${name} is enabled.`,
@@ -122,7 +119,6 @@ export const en = {
   attachPolicies: "Attach policies",
   addInline: "Add inline policy",
   withInline: "Give access to a bucket or folder",
-  replacesInline: "This replaces the inline policy of the same name.",
   setBoundary: "Set boundary",
   boundaryPurpose:
     "A permissions boundary allows nothing by itself. It limits all other policies to the actions that it allows too.",

@@ -53,9 +53,6 @@ export const ko: typeof en = {
   inAllAccounts: "모든 계정에서",
   partlyDone: "앞 단계는 완료되었습니다. 실패한 단계가 있으면 수정한 뒤 다시 제출하여 계속하세요.",
   deleteTitle: (name) => `${name}을(를) 삭제할까요?`,
-  changedMeanwhile:
-    "다른 사람이 이 정책을 변경하여 저장하지 않았습니다. 변경 내용을 내 문서에 반영한 뒤 다시 저장하세요.",
-  storedNow: "현재 저장된 내용",
   editTitle: (name) => `${name} 편집`,
   deleted: (name) => `${name}을(를) 삭제했습니다.`,
   nowEnabled: (name) => `${name}을(를) 활성화했습니다.`,
@@ -121,7 +118,6 @@ export const ko: typeof en = {
   attachPolicies: "정책 연결",
   addInline: "인라인 정책 추가",
   withInline: "버킷 또는 폴더 접근 권한 부여",
-  replacesInline: "같은 이름의 인라인 정책을 대체합니다.",
   setBoundary: "권한 경계 설정",
   boundaryPurpose: "권한 경계 자체는 아무것도 허용하지 않습니다. 다른 모든 정책을 경계가 허용하는 작업으로 제한합니다.",
   takenAway: (policy, holder) => `${holder}에서 ${policy}을(를) 제거했습니다.`,

@@ -65,4 +65,11 @@ export const de: typeof en = {
   withheld: "Sie dürfen dies nicht sehen.",
   why: "Warum?",
   allowedByPolicies: "Die Richtlinien erlauben diese Anfrage. Eine Einstellung, Sperre oder ACL hat sie abgelehnt.",
+  changedMeanwhile: "Jemand anderes hat dies inzwischen geändert, deshalb wurde nichts gespeichert.",
+  existsAlready: "Dies gibt es bereits, deshalb wurde nichts gespeichert.",
+  notUndone: "Jemand anderes hat dies seitdem geändert, deshalb wurde Ihre Änderung nicht rückgängig gemacht.",
+  storedNow: "Jetzt gespeichert",
+  yourVersion: "Ihre Fassung",
+  nothingStored: "Es ist nichts gespeichert.",
+  replaceStored: "Das jetzt Gespeicherte durch meine Fassung ersetzen",
 };

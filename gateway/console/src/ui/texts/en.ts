@@ -63,4 +63,11 @@ export const en = {
   withheld: "You may not see this.",
   why: "Why?",
   allowedByPolicies: "The policies allow this request, so a setting, a lock or an access list refused it.",
+  changedMeanwhile: "Somebody else has changed this in the meantime, so nothing was saved.",
+  existsAlready: "This exists already, so nothing was saved.",
+  notUndone: "Somebody else has changed this since then, so your change was not undone.",
+  storedNow: "Stored now",
+  yourVersion: "Your version",
+  nothingStored: "Nothing is stored.",
+  replaceStored: "Replace what is stored now with my version",
 };

@@ -64,4 +64,11 @@ export const ko: typeof en = {
   withheld: "볼 권한이 없습니다.",
   why: "이유 보기",
   allowedByPolicies: "정책은 이 요청을 허용합니다. 설정, 잠금 또는 ACL이 요청을 거부했습니다.",
+  changedMeanwhile: "그사이 다른 사람이 변경하여 저장하지 않았습니다.",
+  existsAlready: "이미 존재하므로 저장하지 않았습니다.",
+  notUndone: "그 뒤에 다른 사람이 변경하여 실행을 취소하지 않았습니다.",
+  storedNow: "현재 저장된 내용",
+  yourVersion: "내가 작성한 내용",
+  nothingStored: "저장된 내용이 없습니다.",
+  replaceStored: "현재 저장된 내용을 내가 작성한 내용으로 대체",
 };

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.s3.operation.bucket;
 
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.Operation;
