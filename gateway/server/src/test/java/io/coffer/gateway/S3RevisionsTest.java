@@ -98,7 +98,7 @@ final class S3RevisionsTest {
                 List.of("Put", "Post", "Copy")));
         checkAtomic(at(
                 "/data?default-storage-class",
-                "<DefaultStorageClassConfiguration><StorageClass>%s</StorageClass></DefaultStorageClassConfiguration>",
+                "<DefaultStorageClassConfiguration><DefaultStorageClass>%s</DefaultStorageClass></DefaultStorageClassConfiguration>",
                 List.of("STANDARD_IA", "STANDARD", "REDUCED_REDUNDANCY")));
         Document inventory = at(
                 "/data?inventory",

@@ -224,7 +224,7 @@ class BucketSettingsConsoleIT {
             console.field("Key 1").fill("mine");
             put(bucket, "tagging", "<Tagging><TagSet><Tag><Key>theirs</Key><Value/></Tag></TagSet></Tagging>");
             console.button("Save").click();
-            assertThat(console.text("Somebody else has changed this setting")).isVisible();
+            assertThat(console.text("Somebody else has changed this")).isVisible();
             assertThat(s3.getBucketTagging(get -> get.bucket(bucket))
                             .tagSet()
                             .getFirst()

@@ -206,7 +206,7 @@ class ExplorerIT {
             console.field("Cache-Control").fill("no-cache");
             put("only", "first", "text/csv");
             console.button("Save").click();
-            assertThat(console.text("Somebody has changed this file")).isVisible();
+            assertThat(console.text("Somebody else has changed this")).isVisible();
             assertThat(store.s3()
                             .headObject(head -> head.bucket(bucket).key("only"))
                             .contentType())

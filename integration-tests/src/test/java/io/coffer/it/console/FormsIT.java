@@ -12,14 +12,12 @@ import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The shared parts of the console's forms: they send exactly what they show, and only once. */
 @ExtendWith(StoreExtension.class)
@@ -61,36 +59,6 @@ final class FormsIT {
                 .getFirst();
         assertThat(rule.expiration().days()).isEqualTo(2);
         assertThat(rule.filter().objectSizeGreaterThan()).isEqualTo(10_000_000);
-    }
-
-    @Test
-    void aPolicyThatSomebodyElseHasChangedIsShownBeforeItIsReplaced() {
-        String name = store.freshName();
-        String mine =
-                "{\"Statement\":{\"Sid\":\"Mine\",\"Effect\":\"Allow\",\"Action\":\"s3:GetObject\",\"Resource\":\"*\"}}";
-        String path = "/v1/accounts/-/policies/" + name;
-        try (Console console = CHROMIUM.signedIn(store).go("/people/policies")) {
-            console.button("Create policy").click();
-            console.field("Name").fill(name);
-            console.field("Document").fill(mine);
-            console.button("Create").click();
-            assertThat(console.find(AriaRole.HEADING, name)).isVisible();
-            console.button("Edit").click();
-            String theirs = JsonMapper.shared().writeValueAsString(Map.of("document", mine.replace("Allow", "Deny")));
-            assertThat(store.admin("PUT", path)
-                            .header("Content-Type", "application/json")
-                            .body(theirs)
-                            .send()
-                            .status())
-                    .isEqualTo(204);
-
-            console.button("Save").click();
-            assertThat(console.field("Stored now")).containsText("Deny");
-            assertThat(store.admin("GET", path).send().text()).contains("Deny");
-            console.button("Save").click();
-            assertThat(console.page().getByRole(AriaRole.DIALOG)).hasCount(0);
-            assertThat(store.admin("GET", path).send().text()).doesNotContain("Deny");
-        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.AdminService;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
 import java.io.IOException;
@@ -45,6 +46,9 @@ public abstract class AdminCommandFixture {
                     .map(secret -> new Credential(
                             new Identity.Signed(ROOT, key), Secret.of(secret), "", 0, Long.MAX_VALUE, null)));
     protected final List<String> requests = new ArrayList<>();
+    /** The revisions that requests have expected. */
+    protected final List<String> revisions = new ArrayList<>();
+
     protected final Map<String, String> answers = new HashMap<>();
 
     /** Each of these replaces an answer after its first use. */
@@ -92,6 +96,7 @@ public abstract class AdminCommandFixture {
                     Request.parse(exchange.getRequestMethod(), target, headers.build(), null),
                     System.currentTimeMillis());
             requests.add(body.isEmpty() ? request : request + " " + body);
+            revisions.addAll(headers.build().all(ExpectedRevision.HEADER));
             answer = answers.getOrDefault(request, "");
             answers.computeIfPresent(request, laterAnswers::getOrDefault);
             effects.getOrDefault(request, () -> {}).run();

@@ -115,6 +115,25 @@ final class ApplyCommandTest {
     }
 
     @Test
+    void aDocumentThatHasChangedSinceTheDifferenceWasShownIsNotReplaced() throws IOException {
+        String statement = "{\"Statement\":{\"Sid\":\"%s\",\"Effect\":\"Deny\",\"Action\":\"s3:GetObject\",";
+        for (String item : List.of(
+                "policies: [{name: raced, document: '" + statement + "\"Resource\":\"*\"}}'}]",
+                "buckets: [{name: raced, policy: '" + statement
+                        + "\"Principal\":\"*\",\"Resource\":\"arn:aws:s3:::raced/*\"}}'}]")) {
+            String yaml = "accounts: [{name: raced, " + item + "}]";
+            assertApplies(yaml.formatted("Old"));
+            Path file = Files.writeString(directory.resolve("mine.yaml"), yaml.formatted("Mine"));
+            try (Store store = new Store(target(server.admin(), "ROOTKEY", "root-secret"), Optional.of(server.s3()))) {
+                Plan plan = StateFile.read(file.toString(), Map.of()).plan(store, false, _ -> {});
+                assertApplies(yaml.formatted("Theirs"));
+                assertThatThrownBy(() -> plan.apply(_ -> {})).hasMessageContaining("has changed since it was read");
+            }
+            assertThat(apply(yaml.formatted("Theirs")).out).contains("nothing to change");
+        }
+    }
+
+    @Test
     void updatesKeepEverythingThatTheFileOmits() throws IOException {
         Files.writeString(directory.resolve("secret.txt"), "\ufeffhush-of-file\r\n");
         String yaml = """

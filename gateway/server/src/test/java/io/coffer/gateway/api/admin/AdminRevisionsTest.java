@@ -127,13 +127,16 @@ final class AdminRevisionsTest extends TenantsFixture {
                 "PUT " + path + " {'%s':true}",
                 List.of("blockPublicAcls", "ignorePublicAcls", "blockPublicPolicy"));
         checkNew(block);
-        assertStale(send("DELETE " + path, "outdated"));
-        done(send("DELETE " + path, revisionOf(block)));
+
+        // The flag of the refused operator must not bind the tenant's administrator.
+        use(user("lab", "boss", "tenant-admin"));
+        assertSaved(send(block.writing(0), revisionOf(block)));
         assertStale(send(block.writing(0), "outdated"));
 
-        // The owner could not clear a flag that the refused operator had left in the record.
-        use(key("'account':'lab'"));
-        checkNew(block);
+        use(ROOT_KEY);
+        assertStale(send("DELETE " + path, "outdated"));
+        done(send("DELETE " + path, revisionOf(block)));
+        assertThat(revisionOf(block)).isEqualTo(Revisions.NONE);
     }
 
     @Test
