@@ -42,11 +42,7 @@ public final class GetBucketVersioning implements Operation {
     public S3Response handle(Request request) throws RequestException {
         Bucket bucket = buckets.of(request);
         changes.settle(bucket);
-        ByteBuffer document = documentOf(bucket);
+        ByteBuffer document = new VersioningConfiguration(bucket.versioning(), MfaDelete.isOn(bucket)).toXml();
         return S3Response.xml(200, Headers.of(Revisions.HEADER, Revisions.of(document)), document);
-    }
-
-    static ByteBuffer documentOf(Bucket bucket) {
-        return new VersioningConfiguration(bucket.versioning(), MfaDelete.isOn(bucket)).toXml();
     }
 }

@@ -62,7 +62,8 @@ public final class PutBucketVersioning implements Operation {
         Bucket bucket = buckets.of(request);
         ExpectedRevision expected = ExpectedRevision.of(request.headers());
         if (expected.isGiven()) {
-            expected.require(Revisions.of(GetBucketVersioning.documentOf(buckets.again(bucket))));
+            Bucket now = buckets.again(bucket);
+            expected.require(Revisions.of(new VersioningConfiguration(now.versioning(), MfaDelete.isOn(now)).toXml()));
         }
         if (asked.versioning() != Versioning.ENABLED
                 && !Subscriptions.of(documents, bucket)
