@@ -38,8 +38,11 @@ export function RevisedDialog<T>(props: Props<T>) {
   const [found, setFound] = useState<Conflict<T>>();
   const conflict = found?.subject === subject ? found : undefined;
   const save = async () => {
+    const expected = conflict ? conflict.revision : revision;
+    // A setting that was empty has changed, whereas a name is taken.
+    const refusal = subject === undefined ? common.changedMeanwhile : undefined;
     try {
-      await replacing(conflict ? conflict.revision : revision, (condition) => onSubmit(condition, conflict?.document));
+      await replacing(expected, (condition) => onSubmit(condition, conflict?.document), refusal);
     } catch (error) {
       if (isStale(error)) setFound({ ...(await read().catch(nothingIfMissing)), subject, accepted: false });
       throw error;

@@ -210,7 +210,7 @@ final class S3RevisionsTest {
         return last;
     }
 
-    /** Of two writers with the same revision, the one whose command arrives second is refused. */
+    /** Two writers have the same revision, and the one whose command arrives second is refused. */
     private void checkRace(Document document) {
         String seen = document.revision();
         List<String> theirs = new ArrayList<>();

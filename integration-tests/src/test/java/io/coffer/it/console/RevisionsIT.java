@@ -49,9 +49,6 @@ final class RevisionsIT {
             "{'Statement':{'Sid':'%s','Effect':'Allow','Action':'s3:GetObject','Resource':'*'}}";
     private static final String TRUST =
             "{'Statement':{'Sid':'%s','Effect':'Allow','Action':'sts:AssumeRole','Principal':{'AWS':'*'}}}";
-    private static final String BUCKET_POLICY =
-            "{'Statement':[{'Effect':'Deny','Principal':'*','Action':'s3:GetObject','Resource':'arn:aws:s3:::docs/%s'}]}";
-    private static final String TAGS = "<Tagging><TagSet><Tag><Key>%s</Key><Value/></Tag></TagSet></Tagging>";
     private static final String USER = "/v1/accounts/-/users/ann";
 
     /** The calls of the console that have named a revision, such as {@code put /v1/branding}. */
@@ -76,7 +73,7 @@ final class RevisionsIT {
      * @param theirs a text that only the colleague's version has
      * @param mine a text that only the form's version has
      */
-    private record Form(String address, Runnable fill, String colleague, String read, String theirs, String mine) {
+    record Form(String address, Runnable fill, String colleague, String read, String theirs, String mine) {
         Form(String address, Runnable fill, String colleague, String read) {
             this(address, fill, colleague, read, "theirs", "mine");
         }
@@ -97,7 +94,8 @@ final class RevisionsIT {
             }
         });
         fillTheStore();
-        Stream<DynamicTest> forms = Stream.of(bucketSettings(), files(), people(), cluster())
+        List<Form> settings = new SettingForms(this::editSetting).all(member("GET /v1/event-targets", "/items/0/arn"));
+        Stream<DynamicTest> forms = Stream.of(settings, files(), people(), cluster())
                 .flatMap(List::stream)
                 .map(form -> dynamicTest(form.read(), () -> check(form)));
         Stream<DynamicTest> undos = undos().stream().map(undo -> dynamicTest("Undo " + undo.read(), () -> check(undo)));
@@ -153,103 +151,6 @@ final class RevisionsIT {
                 .formatted(store.endpoint(), store.accessKey(), store.secretKey());
     }
 
-    private List<Form> bucketSettings() {
-        String arn = member("GET /v1/event-targets", "/items/0/arn");
-        return List.of(
-                setting("Tags", "docs?tagging", "{'TagSet':[{'Key':'mine','Value':''}]}", TAGS.formatted("theirs")),
-                setting("Bucket policy", "docs?policy", BUCKET_POLICY.formatted("mine"), BUCKET_POLICY.formatted("theirs")),
-                setting(
-                        "Lifecycle",
-                        "docs?lifecycle",
-                        "{'Rules':[{'ID':'mine','Status':'Enabled','Filter':{},'Expiration':{'Days':9}}]}",
-                        "<LifecycleConfiguration><Rule><ID>theirs</ID><Filter/><Status>Enabled</Status><Expiration><Days>9</Days></Expiration></Rule></LifecycleConfiguration>"),
-                setting(
-                        "CORS",
-                        "docs?cors",
-                        "{'CORSRules':[{'AllowedMethods':['GET'],'AllowedOrigins':['https://mine.test']}]}",
-                        "<CORSConfiguration><CORSRule><AllowedMethod>GET</AllowedMethod><AllowedOrigin>https://theirs.test</AllowedOrigin></CORSRule></CORSConfiguration>"),
-                setting(
-                        "Website",
-                        "docs?website",
-                        "{'IndexDocument':{'Suffix':'mine'}}",
-                        "<WebsiteConfiguration><IndexDocument><Suffix>theirs</Suffix></IndexDocument></WebsiteConfiguration>"),
-                setting(
-                        "Access logs",
-                        "docs?logging",
-                        "{'LoggingEnabled':{'TargetBucket':'logs','TargetPrefix':'mine'}}",
-                        "<BucketLoggingStatus><LoggingEnabled><TargetBucket>logs</TargetBucket><TargetPrefix>theirs</TargetPrefix></LoggingEnabled></BucketLoggingStatus>"),
-                setting(
-                        "Notifications",
-                        "plain?notification",
-                        "{'QueueConfigurations':[{'Id':'mine','QueueArn':'" + arn + "','Events':['s3:ObjectCreated:*']}]}",
-                        "<NotificationConfiguration><QueueConfiguration><Id>theirs</Id><Queue>" + arn
-                                + "</Queue><Event>s3:ObjectCreated:*</Event></QueueConfiguration></NotificationConfiguration>"),
-                new Form(
-                        "/buckets/docs/settings",
-                        () -> editSetting(
-                                "Inventories",
-                                "{'InventoryConfigurationList':[{'Id':'mine','IsEnabled':false,'Destination':{'S3BucketDestination':{'Format':'CSV','Bucket':'arn:aws:s3:::logs'}},'Schedule':{'Frequency':'Daily'},'IncludedObjectVersions':'All'}]}"),
-                        "PUT /docs?inventory&id=theirs <InventoryConfiguration><Id>theirs</Id><IsEnabled>false</IsEnabled><Destination><S3BucketDestination><Format>CSV</Format><Bucket>arn:aws:s3:::logs</Bucket></S3BucketDestination></Destination><Schedule><Frequency>Daily</Frequency></Schedule><IncludedObjectVersions>All</IncludedObjectVersions></InventoryConfiguration>",
-                        "/docs?inventory"),
-                choice(
-                        "Default storage class",
-                        "plain?default-storage-class",
-                        "{'DefaultStorageClass':'%s'}",
-                        "<DefaultStorageClassConfiguration><DefaultStorageClass>%s</DefaultStorageClass></DefaultStorageClassConfiguration>",
-                        "ONEZONE_IA",
-                        "STANDARD_IA"),
-                choice(
-                        "Object ownership",
-                        "plain?ownershipControls",
-                        "{'Rules':[{'ObjectOwnership':'%s'}]}",
-                        "<OwnershipControls><Rule><ObjectOwnership>%s</ObjectOwnership></Rule></OwnershipControls>",
-                        "ObjectWriter",
-                        "BucketOwnerPreferred"),
-                choice(
-                        "Versioning",
-                        "plain?versioning",
-                        "{'Status':'%s'}",
-                        "<VersioningConfiguration><Status>%s</Status></VersioningConfiguration>",
-                        "Suspended",
-                        "Enabled"),
-                choice(
-                        "Object Lock",
-                        "copy?object-lock",
-                        "{'ObjectLockEnabled':'Enabled','Rule':{'DefaultRetention':{'Mode':'GOVERNANCE','Days':%s}}}",
-                        "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention><Mode>GOVERNANCE</Mode><Days>%s</Days></DefaultRetention></Rule></ObjectLockConfiguration>",
-                        "17",
-                        "29"),
-                choice(
-                        "Encryption",
-                        "plain?encryption",
-                        "{'Rules':[{'ApplyServerSideEncryptionByDefault':{'SSEAlgorithm':'%s'}}]}",
-                        "<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault><SSEAlgorithm>%s</SSEAlgorithm></ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>",
-                        "AES256",
-                        "aws:kms"),
-                choice(
-                        "Public-access block",
-                        "plain?publicAccessBlock",
-                        "{'%s':true}",
-                        "<PublicAccessBlockConfiguration><%1$s>true</%1$s></PublicAccessBlockConfiguration>",
-                        "IgnorePublicAcls",
-                        "BlockPublicPolicy"));
-    }
-
-    private Form setting(String title, String target, String mine, String theirs) {
-        return new Form(
-                settingsOf(target), () -> editSetting(title, mine), "PUT /" + target + " " + theirs, "/" + target);
-    }
-
-    /** A setting whose two versions differ in one word. */
-    private Form choice(String title, String target, String json, String xml, String theirs, String mine) {
-        Form form = setting(title, target, json.formatted(mine), xml.formatted(theirs));
-        return new Form(form.address(), form.fill(), form.colleague(), form.read(), theirs, mine);
-    }
-
-    private static String settingsOf(String target) {
-        return "/buckets/" + target.replaceFirst("\\?.*", "/settings");
-    }
-
     private void editSetting(String title, String json) {
         fill("Edit: " + title, "Document", json.replace('\'', '"'));
     }
@@ -260,7 +161,7 @@ final class RevisionsIT {
                 new Form(
                         file,
                         () -> fill("Edit tags", "Name 1", "mine"),
-                        "PUT /docs/file?tagging " + TAGS.formatted("theirs"),
+                        "PUT /docs/file?tagging " + SettingForms.TAGS.formatted("theirs"),
                         "/docs/file?tagging"),
                 new Form(
                         file,
@@ -440,7 +341,7 @@ final class RevisionsIT {
                             editSetting("Tags", "{'TagSet':[{'Key':'mine','Value':''}]}");
                             submit().click();
                         },
-                        "PUT /logs?tagging " + TAGS.formatted("theirs"),
+                        "PUT /logs?tagging " + SettingForms.TAGS.formatted("theirs"),
                         "/logs?tagging"),
                 new Undo(
                         "/system/branding",

@@ -216,7 +216,7 @@ final class AdminRevisionsTest extends TenantsFixture {
         check(document);
     }
 
-    /** Of two writers with the same revision, the one whose command arrives second is refused. */
+    /** Two writers have the same revision, and the one whose command arrives second is refused. */
     private void check(Document document) {
         checkOneAfterAnother(document);
         String seen = revisionOf(document);
