@@ -4,8 +4,9 @@ import { useAdmin } from "../api/admin";
 import { useBucket } from "../buckets/useBucket";
 import { bucketAddress, useBuckets } from "../buckets/useBuckets";
 import { LIVE } from "../inventories/reports";
+import { parsePlace } from "../language/paths";
 import type { Fields } from "./EditDialog";
-import { FlagField, SelectField, TextField, Warning } from "./fields";
+import { FlagField, KeyField, SelectField, Warning } from "./fields";
 import { SettingCard } from "./SettingCard";
 import { inS3 } from "./stores";
 import { t } from "./texts";
@@ -74,9 +75,10 @@ function Form({ value, onChange, before }: Fields<Configuration> & { before: Con
             limit={8}
             data={buckets.map(({ name }) => name)}
             value={logging.TargetBucket ?? ""}
-            onChange={(TargetBucket) => set({ TargetBucket })}
+            onChange={(name) => set({ TargetBucket: parsePlace(name) })}
           />
-          <TextField
+          <KeyField
+            bucket={logging.TargetBucket}
             label={t.prefix}
             value={logging.TargetPrefix}
             onChange={(TargetPrefix = "") => set({ TargetPrefix })}

@@ -1,5 +1,5 @@
 import { Checkbox, Group, TagsInput } from "@mantine/core";
-import { CountInput } from "../ui/amountInputs";
+import { DurationInput } from "../ui/amountInputs";
 import type { Fields } from "./EditDialog";
 import { Lines, RuleList, unlessEmpty } from "./fields";
 import { SettingCard } from "./SettingCard";
@@ -76,7 +76,8 @@ function RuleForm({ value: rule, onChange }: Fields<Rule>) {
       </Checkbox.Group>
       {list("AllowedHeaders", t.allowedHeaders, "*")}
       {list("ExposeHeaders", t.exposedHeaders, "ETag")}
-      <CountInput
+      <DurationInput
+        error={!Number.isInteger(rule.MaxAgeSeconds ?? 0) && t.wholeSeconds}
         label={t.maxAge}
         value={rule.MaxAgeSeconds}
         onChange={(MaxAgeSeconds) => onChange({ ...rule, MaxAgeSeconds })}

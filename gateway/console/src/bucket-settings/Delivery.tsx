@@ -9,7 +9,7 @@ import { Loaded } from "../ui/Loaded";
 import { showDone } from "../ui/notices";
 import { Facts, State } from "../ui/values";
 import type { Fields } from "./EditDialog";
-import { ChoiceField, TextField, Warning } from "./fields";
+import { ChoiceField, KeyField, TextField, Warning } from "./fields";
 import { SettingCard } from "./SettingCard";
 import { inProfile, type Switches } from "./stores";
 import { t } from "./texts";
@@ -130,7 +130,7 @@ function Purge({ bucket, onClose }: { bucket: string; onClose: () => void }) {
       command={shell("coffer admin delivery purge", bucket, prefix)}
     >
       <Text>{t.purgeText}</Text>
-      <TextField label={t.prefix} placeholder={t.wholeBucket} data-autofocus value={prefix} onChange={setPrefix} />
+      <KeyField label={t.prefix} placeholder={t.wholeBucket} data-autofocus value={prefix} onChange={setPrefix} />
     </FormDialog>
   );
 }

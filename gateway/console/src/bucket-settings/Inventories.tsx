@@ -6,13 +6,14 @@ import { useBucket } from "../buckets/useBucket";
 import { useBuckets } from "../buckets/useBuckets";
 import { LIVE, order } from "../inventories/reports";
 import { t } from "../inventories/texts";
+import { parsePlace } from "../language/paths";
 import { usePermissions } from "../session/usePermissions";
 import { shell } from "../ui/Command";
 import { common } from "../ui/texts";
 import { Time } from "../ui/values";
 import { asXml, fromXml } from "./documents";
 import type { Fields } from "./EditDialog";
-import { FlagField, RuleList, SelectField, TextField, Warning } from "./fields";
+import { FlagField, KeyField, RuleList, SelectField, TextField, Warning } from "./fields";
 import { SettingCard } from "./SettingCard";
 import type { Store } from "./stores";
 
@@ -168,6 +169,7 @@ function Form({ value, onChange }: Fields<Configuration>) {
 function InventoryForm({ value, onChange }: Fields<Inventory>) {
   const buckets = useBuckets().items ?? [];
   const destination = value.Destination?.S3BucketDestination;
+  const target = destination?.Bucket?.replace(ARN, "") ?? "";
   const set = (changed: Inventory) => onChange({ ...value, ...changed });
   const send = (changed: Destination) => set({ Destination: { S3BucketDestination: { ...destination, ...changed } } });
   return (
@@ -179,11 +181,16 @@ function InventoryForm({ value, onChange }: Fields<Inventory>) {
         required
         limit={8}
         data={buckets.map(({ name }) => name)}
-        value={destination?.Bucket?.replace(ARN, "") ?? ""}
-        onChange={(name) => send({ Bucket: ARN + name })}
+        value={target}
+        onChange={(name) => send({ Bucket: ARN + parsePlace(name) })}
       />
-      <TextField label={t.destinationPrefix} value={destination?.Prefix} onChange={(Prefix) => send({ Prefix })} />
-      <TextField
+      <KeyField
+        bucket={target}
+        label={t.destinationPrefix}
+        value={destination?.Prefix}
+        onChange={(Prefix) => send({ Prefix })}
+      />
+      <KeyField
         label={t.filter}
         value={value.Filter?.Prefix}
         onChange={(Prefix) => set({ Filter: Prefix ? { Prefix } : undefined })}

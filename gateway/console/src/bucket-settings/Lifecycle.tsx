@@ -1,8 +1,9 @@
-import { Divider, SimpleGrid, Text, TextInput } from "@mantine/core";
+import { Divider, SimpleGrid, Text } from "@mantine/core";
 import { CountInput, SizeInput } from "../ui/amountInputs";
 import { common } from "../ui/texts";
+import { DayInput } from "../ui/timeInputs";
 import type { Fields } from "./EditDialog";
-import { FlagField, Lines, RuleList, SelectField, TextField, unlessEmpty, Warning } from "./fields";
+import { FlagField, KeyField, Lines, RuleList, SelectField, TextField, unlessEmpty, Warning } from "./fields";
 import {
   deletes,
   type Expiration,
@@ -84,7 +85,7 @@ function RuleForm({ value: rule, onChange }: Fields<Rule>) {
           onChange={(Status) => set({ Status })}
         />
       </SimpleGrid>
-      <TextField
+      <KeyField
         label={t.prefix}
         placeholder={t.allObjects}
         value={scope.Prefix}
@@ -171,12 +172,11 @@ function ExpirationFields({ value, onChange }: Fields<Expiration | undefined>) {
           />
         )}
         {kind === "date" && (
-          <TextInput
-            type="date"
+          <DayInput
             label={t.date}
             required
-            value={value?.Date?.slice(0, 10)}
-            onChange={({ target }) => onChange({ ...value, Date: target.value && `${target.value}T00:00:00Z` })}
+            value={value?.Date?.slice(0, 10) ?? ""}
+            onChange={(day) => onChange({ ...value, Date: day && `${day}T00:00:00Z` })}
           />
         )}
       </SimpleGrid>

@@ -5,7 +5,7 @@ import { useUsableTargets } from "../events/targets";
 import { t } from "../events/texts";
 import { count, sentence } from "../language/format";
 import type { Fields } from "./EditDialog";
-import { Lines, RuleList, TextField, Warning } from "./fields";
+import { KeyField, Lines, RuleList, TextField, Warning } from "./fields";
 import { SettingCard, useStored } from "./SettingCard";
 import { inS3 } from "./stores";
 
@@ -85,13 +85,13 @@ function Form({ value, onChange }: Fields<Configuration>) {
 
 function RuleForm({ value: rule, onChange, arns }: Fields<Rule> & { arns: string[] }) {
   const filters = rule.Filter?.Key?.FilterRules ?? [];
-  const filter = (name: string, label: string) => {
+  const filter = (name: string, label: string, Field: typeof TextField) => {
     const others = filters.filter(({ Name }) => Name.toLowerCase() !== name);
     const set = (Value?: string) => {
       const FilterRules = Value ? [...others, { Name: name, Value }] : others;
       onChange({ ...rule, Filter: FilterRules.length > 0 ? { Key: { FilterRules } } : undefined });
     };
-    return <TextField label={label} value={filters.find((each) => !others.includes(each))?.Value} onChange={set} />;
+    return <Field label={label} value={filters.find((each) => !others.includes(each))?.Value} onChange={set} />;
   };
   return (
     <>
@@ -109,8 +109,8 @@ function RuleForm({ value: rule, onChange, arns }: Fields<Rule> & { arns: string
         value={rule.Events ?? []}
         onChange={(Events) => onChange({ ...rule, Events })}
       />
-      {filter("prefix", t.prefix)}
-      {filter("suffix", t.suffix)}
+      {filter("prefix", t.prefix, KeyField)}
+      {filter("suffix", t.suffix, TextField)}
     </>
   );
 }

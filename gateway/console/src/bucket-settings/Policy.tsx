@@ -1,13 +1,14 @@
-import { Fieldset, Stack, Text } from "@mantine/core";
+import { Fieldset, Stack } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { admin, answer } from "../api/admin";
-import { useBucket } from "../buckets/useBucket";
+import { useBucket, withoutTenant } from "../buckets/useBucket";
 import { useSession } from "../session/useSession";
 import { causeOf } from "../ui/Failure";
+import { ifReadable } from "../ui/ifReadable";
 import type { Fields } from "./EditDialog";
-import { AddButton, Lines, RuleList, SelectField, TextField, Warning } from "./fields";
+import { AddButton, KeyField, Lines, RuleList, SelectField, TextField, Warning } from "./fields";
 import { publicAccess } from "./PublicAccess";
+import { principalOf } from "./principals";
 import { SettingCard, useStored } from "./SettingCard";
 import {
   allowsEveryone,
@@ -41,6 +42,7 @@ function Form({ value, onChange }: Fields<PolicyDocument>) {
   const block = useStored(publicAccess).data;
   const statements = statementsOf(value);
   const open = statements.filter(allowsEveryone);
+  const isNew = (added: Statement) => !statements.some((each) => JSON.stringify(each) === JSON.stringify(added));
   const set = (Statement: Statement[]) => {
     const version = value.Statement ? {} : { Version: "2012-10-17" };
     onChange(Statement.length > 0 ? { ...version, ...value, Statement } : {});
@@ -54,24 +56,23 @@ function Form({ value, onChange }: Fields<PolicyDocument>) {
           {block?.BlockPublicPolicy && t.blockRefuses}
         </Warning>
       )}
-      <Templates onAdd={(added) => set([...statements, ...added])} />
+      <Templates onAdd={(added) => set([...statements, ...added.filter(isNew)])} />
     </>
   );
 }
 
 function Templates({ onAdd }: { onAdd: (statements: Statement[]) => void }) {
-  const bucket = useBucket();
+  const bucket = withoutTenant(useBucket());
   const [template, setTemplate] = useState("read");
   const [folder = "", setFolder] = useState<string>();
   const [principal = "", setPrincipal] = useState<string>();
   const named = template === "read" || template === "write";
-  const resolves = useSession().may("GetAccount");
-  const idOf = async (account: string) => {
-    if (!named || /^(\d{12}|arn:.*|\*)$/.test(account)) return account;
-    if (!resolves) throw new Error(t.needsId);
-    return (await answer(admin.GET("/v1/accounts/{account}", { params: { path: { account } } }))).accountId;
-  };
-  const add = useMutation({ mutationFn: idOf, onSuccess: (id) => onAdd(fromTemplate(template, bucket, folder, id)) });
+  const { may, sender } = useSession();
+  const add = useMutation({
+    mutationFn: async () =>
+      fromTemplate(template, bucket, folder, named ? await principalOf(principal.trim(), sender) : ""),
+    onSuccess: (statements) => onAdd(statements),
+  });
   return (
     <Fieldset legend={t.fromTemplate}>
       <Stack gap="sm">
@@ -79,18 +80,18 @@ function Templates({ onAdd }: { onAdd: (statements: Statement[]) => void }) {
         {named && (
           <TextField
             label={t.principal}
-            description={resolves ? t.principalByName : t.principalText}
+            description={may("GetAccount") ? t.principalByName : t.principalText}
             value={principal}
             onChange={setPrincipal}
           />
         )}
         {template === "httpsOnly" ? (
-          location.protocol !== "https:" && <Text c="dimmed">{t.httpsOnlyLocksOut}</Text>
+          location.protocol !== "https:" && <Warning>{t.httpsOnlyLocksOut}</Warning>
         ) : (
-          <TextField label={t.folder} placeholder={t.wholeBucket} value={folder} onChange={setFolder} />
+          <KeyField label={t.folder} placeholder={t.wholeBucket} value={folder} onChange={setFolder} />
         )}
         {add.error && <Warning>{causeOf(add.error)}</Warning>}
-        <AddButton disabled={named && !principal.trim()} onClick={() => add.mutate(principal.trim())}>
+        <AddButton disabled={named && !principal.trim()} onClick={ifReadable(add.mutate)}>
           {t.addToPolicy}
         </AddButton>
       </Stack>

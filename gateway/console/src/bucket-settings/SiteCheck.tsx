@@ -91,6 +91,7 @@ function WrongTypes({ bucket, onClose }: { bucket: string; onClose: () => void }
       submit={t.correctTypes}
       disabled={!found.data?.files.length}
       onClose={onClose}
+      stoppable
       onSubmit={correct}
       command={shell("coffer admin website check", bucket, "--fix-types")}
     >

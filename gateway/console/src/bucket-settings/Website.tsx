@@ -3,7 +3,7 @@ import { useBucket } from "../buckets/useBucket";
 import { usePermissions } from "../session/usePermissions";
 import { Facts } from "../ui/values";
 import type { Fields } from "./EditDialog";
-import { ChoiceField, FlagField, RuleList, SelectField, TextField, unlessEmpty } from "./fields";
+import { ChoiceField, FlagField, KeyField, RuleList, SelectField, TextField, unlessEmpty } from "./fields";
 import { EditButton, SettingCard, useStored } from "./SettingCard";
 import { CheckTypes, SiteCheck } from "./SiteCheck";
 import { inProfile, inS3, type Switches } from "./stores";
@@ -110,7 +110,7 @@ function Form({ value, onChange, before }: Fields<Configuration> & { before: Con
               value={IndexDocument.Suffix}
               onChange={(Suffix) => set({ IndexDocument: { Suffix } })}
             />
-            <TextField
+            <KeyField
               label={t.errorPage}
               placeholder="404.html"
               value={ErrorDocument?.Key}
@@ -160,32 +160,24 @@ function HostFields({ value, onChange, required }: Fields<Redirect> & { required
 
 function RuleForm({ value: rule, onChange }: Fields<Rule>) {
   const { Condition = {}, Redirect = {} } = rule;
-  const condition = (member: keyof typeof Condition, label: string, placeholder?: string) => (
-    <TextField
-      label={label}
-      placeholder={placeholder}
-      value={Condition[member]}
-      onChange={(text) => onChange({ ...rule, Condition: unlessEmpty({ ...Condition, [member]: text }) })}
-    />
-  );
-  const target = (member: keyof Redirect, label: string, placeholder?: string) => (
-    <TextField
-      label={label}
-      placeholder={placeholder}
-      value={Redirect[member]}
-      onChange={(text) => onChange({ ...rule, Redirect: { ...Redirect, [member]: text } })}
-    />
-  );
+  const condition = (member: keyof typeof Condition) => ({
+    value: Condition[member],
+    onChange: (text?: string) => onChange({ ...rule, Condition: unlessEmpty({ ...Condition, [member]: text }) }),
+  });
+  const target = (member: keyof Redirect) => ({
+    value: Redirect[member],
+    onChange: (text?: string) => onChange({ ...rule, Redirect: { ...Redirect, [member]: text } }),
+  });
   return (
     <>
       <SimpleGrid cols={2} style={{ alignItems: "end" }}>
-        {condition("KeyPrefixEquals", t.ifPrefix, "old/")}
-        {condition("HttpErrorCodeReturnedEquals", t.ifStatus, "404")}
-        {target("ReplaceKeyPrefixWith", t.replacePrefix, "new/")}
-        {target("ReplaceKeyWith", t.replaceKey)}
+        <KeyField label={t.ifPrefix} placeholder="old/" {...condition("KeyPrefixEquals")} />
+        <TextField label={t.ifStatus} placeholder="404" {...condition("HttpErrorCodeReturnedEquals")} />
+        <KeyField label={t.replacePrefix} placeholder="new/" {...target("ReplaceKeyPrefixWith")} />
+        <KeyField label={t.replaceKey} {...target("ReplaceKeyWith")} />
       </SimpleGrid>
       <HostFields value={Redirect} onChange={(Redirect) => onChange({ ...rule, Redirect })} />
-      {target("HttpRedirectCode", t.redirectStatus, "301")}
+      <TextField label={t.redirectStatus} placeholder="301" {...target("HttpRedirectCode")} />
     </>
   );
 }

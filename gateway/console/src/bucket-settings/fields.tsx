@@ -13,7 +13,10 @@ import {
   UnstyledButton,
 } from "@mantine/core";
 import { ChevronDown, ChevronRight, Plus, Trash2, TriangleAlert } from "lucide-react";
-import { type MouseEvent, type MouseEventHandler, type ReactNode, useState } from "react";
+import { type MouseEventHandler, type ReactNode, useState } from "react";
+import { useBucket, withoutTenant } from "../buckets/useBucket";
+import { ifReadable } from "../ui/ifReadable";
+import { KeyInput } from "../ui/nameInputs";
 import { common } from "../ui/texts";
 import type { Fields } from "./EditDialog";
 import { t } from "./texts";
@@ -29,6 +32,17 @@ interface Labelled {
 /** An empty field omits its member from the document. */
 export function TextField({ value, onChange, ...rest }: Labelled & Fields<string | undefined>) {
   return <TextInput {...rest} value={value ?? ""} onChange={(event) => onChange(event.target.value || undefined)} />;
+}
+
+/** A key or a prefix in the page's bucket, or in another. An empty field omits its member from the document. */
+export function KeyField({
+  bucket,
+  value = "",
+  onChange,
+  ...rest
+}: Labelled & Fields<string | undefined> & { bucket?: string }) {
+  const own = withoutTenant(useBucket());
+  return <KeyInput {...rest} bucket={bucket || own} value={value} onChange={(key) => onChange(key || undefined)} />;
 }
 
 export function FlagField({
@@ -103,13 +117,7 @@ export function RuleList<T>({ value: rules, onChange, fresh, summary, form }: Ru
     onChange(rules.toSpliced(index, 1));
     setOpened(-1);
   };
-  // Closing a rule would drop a text that its field has refused.
-  const ifReadable = (change: () => void) => (event: MouseEvent<HTMLButtonElement>) => {
-    const inputs = [...(event.currentTarget.form?.querySelectorAll("input") ?? [])];
-    const refused = inputs.find((input) => input.validity.customError);
-    if (refused) refused.reportValidity();
-    else change();
-  };
+  // Closing a rule would drop a text that its field has refused, so both ways to do so are guarded.
   const add = (rule: T) => {
     onChange([...rules, rule]);
     setOpened(rules.length);

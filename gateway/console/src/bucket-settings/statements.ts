@@ -1,3 +1,4 @@
+import { parsePlace } from "../language/paths";
 import { t } from "./texts";
 
 type OneOrMore<T> = T | T[];
@@ -36,7 +37,8 @@ export function summary(statement: Statement): string {
   const who = principalsOf(statement).map((name) => (name === "*" ? t.everyone : name));
   const what = all(statement.Action).join(", ") || "NotAction";
   const sentence = (statement.Effect === "Allow" ? t.allows : t.denies)(what, who.join(", ") || "NotPrincipal");
-  return statement.Condition ? `${sentence} (${t.withConditions})` : sentence;
+  const where = all(statement.Resource).map(parsePlace).join(", ") || "NotResource";
+  return `${sentence}: ${where}${statement.Condition ? ` (${t.withConditions})` : ""}`;
 }
 
 export const templates = {

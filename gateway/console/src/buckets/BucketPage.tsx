@@ -55,7 +55,8 @@ export default function BucketPage() {
     (can.manage("ListDeliveryLinks") || can("s3:GetObject")) && { title: t.links, to: `${at}/links` },
     (can.manage("GetBucketSize") || can("s3:ListBucketMultipartUploads")) && { title: t.size, to: `${at}/size` },
     bucket && may("GetUsageSeries") && { title: common.usageReport, to: `${at}/usage` },
-    can.manage("GetRecoveryWindow") && { title: t.recovery, to: recoveryAddress(name) },
+    // Those who can lose files look for this tab, which tells them whom to ask if they may not use it.
+    (can.manage("GetRecoveryWindow") || can("s3:DeleteObject")) && { title: t.recovery, to: recoveryAddress(name) },
     usable && { title: t.connectTab, to: `${at}/connect` },
     seesSettings(can) && { title: t.settings, to: `${at}/settings` },
   ].filter((tab) => !!tab);

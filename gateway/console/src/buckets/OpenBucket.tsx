@@ -1,17 +1,17 @@
-import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useNavigate } from "react-router";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
+import { PlaceInput } from "../ui/nameInputs";
 import { common } from "../ui/texts";
 import { t } from "./texts";
 import { bucketAddress } from "./useBuckets";
 
 export default function OpenBucket({ onClose }: { onClose: () => void }) {
   const navigate = useNavigate();
-  const [typed, setTyped] = useState("");
-  const path = typed.trim().replace(/^s3:\/\//, "");
-  const [name = "", ...folders] = path.split("/");
+  const [path, setPath] = useState("");
+  const [first = "", ...folders] = path.split("/");
+  const name = first.trim();
   return (
     <FormDialog
       title={t.openByName}
@@ -21,13 +21,13 @@ export default function OpenBucket({ onClose }: { onClose: () => void }) {
       command={shell("aws s3 ls", `s3://${path}`)}
       onSubmit={async () => navigate(bucketAddress(name, folders.join("/")))}
     >
-      <TextInput
+      <PlaceInput
         label={common.name}
         description={t.openHint}
         required
         data-autofocus
-        value={typed}
-        onChange={(event) => setTyped(event.target.value)}
+        value={path}
+        onChange={setPath}
       />
     </FormDialog>
   );

@@ -10,7 +10,15 @@ import { t } from "./texts";
 const KINDS = ["website", "delivery"] as const;
 
 /** Adds a domain, or sets the certificate of the given one. */
-export function DomainDialog({ domain, onClose }: { domain?: string; onClose: () => void }) {
+export function DomainDialog({
+  domain,
+  replaces,
+  onClose,
+}: {
+  domain?: string;
+  replaces?: boolean;
+  onClose: () => void;
+}) {
   const form = useForm({ name: "", bucket: "", kind: "website", certificate: "", key: "" });
   const { name, bucket, kind, certificate, key } = form.values;
   const [prefix] = useDebouncedValue(bucket, 200);
@@ -28,8 +36,8 @@ export function DomainDialog({ domain, onClose }: { domain?: string; onClose: ()
       : admin.POST("/v1/domains", { body: { name, bucket, kind, ...(needsPem && pem) } });
   return (
     <FormDialog
-      title={domain ? `${t.setCertificate}: ${domain}` : t.add}
-      submit={domain ? common.save : t.add}
+      title={domain ? `${replaces ? t.replaceCertificate : t.setCertificate}: ${domain}` : t.add}
+      submit={replaces ? t.replaceCertificate : domain ? common.save : t.add}
       onSubmit={save}
       onClose={onClose}
       command={shell("coffer admin domain", words, files)}

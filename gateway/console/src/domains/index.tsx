@@ -26,7 +26,8 @@ export default function Domains() {
   const certificates = useAdmin("get", "/v1/certificates").data?.items;
   const certificateOf = ({ name, certificateExpires }: Domain) =>
     certificates?.find((one) => one.name === name && one.kind === (certificateExpires ? "DOMAIN" : "ACME"));
-  const edit = (domain?: string) => open((close) => <DomainDialog domain={domain} onClose={close} />);
+  const edit = (domain?: string, replaces?: boolean) =>
+    open((close) => <DomainDialog domain={domain} replaces={replaces} onClose={close} />);
   const remove = (domain: string, whole: boolean) =>
     open((close) => (
       <FormDialog
@@ -62,7 +63,9 @@ export default function Domains() {
     (row) => row.name,
     ({ name, certificateExpires }) => (
       <>
-        <Menu.Item onClick={() => edit(name)}>{t.setCertificate}</Menu.Item>
+        <Menu.Item onClick={() => edit(name, !!certificateExpires)}>
+          {certificateExpires ? t.replaceCertificate : t.setCertificate}
+        </Menu.Item>
         {certificateExpires && <Menu.Item onClick={() => remove(name, false)}>{t.removeCertificate}</Menu.Item>}
         <Menu.Item color="red" onClick={() => remove(name, true)}>
           {t.remove}

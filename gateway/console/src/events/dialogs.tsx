@@ -12,8 +12,11 @@ import {
 import { useState } from "react";
 import { answer } from "../api/admin";
 import { type Condition, NONE } from "../api/revisions";
+import { durationArgument } from "../language/durations";
+import { DurationInput } from "../ui/amountInputs";
 import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
+import { NamesInput } from "../ui/nameInputs";
 import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
@@ -30,6 +33,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     values: form,
     text,
     flag,
+    value,
   } = useForm({
     name: "",
     accounts: "",
@@ -40,11 +44,12 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     ca: "",
     certificate: "",
     key: "",
-    timeout: "",
+    timeout: undefined as number | undefined,
     setAside: false,
   });
   const [secret, setSecret] = useState<string>();
-  const { name, accounts, ...definition } = form;
+  const timeout = form.timeout === undefined ? "" : durationArgument(form.timeout);
+  const { name, accounts, ...definition } = { ...form, timeout };
   const save = async (condition: Condition) => {
     const { signingSecret } = await answer(OWNERS[owner].put(name.trim(), definition, condition, accounts));
     if (signingSecret) setSecret(signingSecret);
@@ -71,7 +76,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
     form.ca !== "" && ["--target-ca", "ca.pem"],
     form.certificate !== "" && ["--client-cert", "client.pem"],
     form.key !== "" && ["--client-key", "client-key.pem"],
-    form.timeout !== "" && ["--timeout", form.timeout],
+    timeout !== "" && ["--timeout", timeout],
     form.setAside && "--set-aside",
   );
   return (
@@ -84,7 +89,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
       revision={NONE}
       subject={name.trim()}
       read={() => readTarget(owner, name.trim())}
-      mine={{ url: form.url, format: form.format, accounts, timeout: form.timeout, setAside: form.setAside }}
+      mine={{ url: form.url, format: form.format, accounts, timeout, setAside: form.setAside }}
       onSubmit={save}
       command={command}
     >
@@ -96,7 +101,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
         {...text("url")}
       />
       <NativeSelect label={t.format} data={FORMATS} {...text("format")} />
-      {owner === "cluster" && <TextInput label={t.accounts} description={t.accountsHint} {...text("accounts")} />}
+      {owner === "cluster" && <NamesInput label={t.accounts} description={t.accountsHint} {...value("accounts")} />}
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
         <TextInput label={t.user} autoComplete="off" {...text("user")} />
         <PasswordInput label={t.password} autoComplete="new-password" {...text("password")} />
@@ -106,7 +111,7 @@ export function AddTarget({ owner, onClose }: { owner: Owner; onClose: () => voi
         <Textarea label={t.certificate} rows={3} {...text("certificate")} />
         <Textarea label={t.key} rows={3} autoComplete="off" spellCheck={false} {...text("key")} />
       </SimpleGrid>
-      <TextInput label={t.timeout} description={t.timeoutHint} placeholder="30s" {...text("timeout")} />
+      <DurationInput label={t.timeout} description={t.timeoutHint} placeholder="30s" {...value("timeout")} />
       <Checkbox label={t.setsAside} description={t.setsAsideHint} {...flag("setAside")} />
     </RevisedDialog>
   );

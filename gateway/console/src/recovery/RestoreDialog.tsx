@@ -3,12 +3,13 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import { useNavigate } from "react-router";
 import { admin } from "../api/admin";
-import { formerName } from "../buckets/useBucket";
+import { formerName, withoutTenant } from "../buckets/useBucket";
 import { recoveryAddress } from "../buckets/useBuckets";
 import { bytes, exactTime } from "../language/format";
 import { shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
+import { KeyInput } from "../ui/nameInputs";
 import { Facts } from "../ui/values";
 import { Keys, Outcome } from "./Outcome";
 import { about } from "./queries";
@@ -95,11 +96,12 @@ function PlanDialog({ bucket, order: given, undoes, onStarted, onClose }: Props 
         ]}
       />
       {asksScope && (
-        <TextInput
+        <KeyInput
+          bucket={withoutTenant(formerName(bucket))}
           label={t.prefix}
           description={t.prefixHint}
           value={prefix ?? ""}
-          onChange={(event) => setTyped({ ...typed, prefix: event.target.value })}
+          onChange={(prefix) => setTyped({ ...typed, prefix })}
         />
       )}
       {!undoes && (
@@ -107,7 +109,7 @@ function PlanDialog({ bucket, order: given, undoes, onStarted, onClose }: Props 
           label={t.newBucket}
           description={t.newBucketHint}
           value={into ?? ""}
-          onChange={(event) => setTyped({ ...typed, into: event.target.value.trim() || undefined })}
+          onChange={(event) => setTyped({ ...typed, into: event.target.value || undefined })}
         />
       )}
       <Checkbox
@@ -191,7 +193,8 @@ function Changes({ plan, copies }: { plan: Plan; copies: boolean }) {
       {plan.disabledRules.length > 0 && <Alert color="yellow">{t.disabledRules(plan.disabledRules.join(", "))}</Alert>}
       {plan.changedSettings.length > 0 && (
         <Alert color="yellow">
-          {(plan.undeletes ? t.changedBeforeDeletion : t.changedSettings)(plan.changedSettings.join(", "))}
+          {(plan.undeletes ? t.changedBeforeDeletion : t.changedSettings)(plan.changedSettings.join(", "))}{" "}
+          {plan.undeletes && plan.changedSettings.includes("delivery") && t.linksReturn}
         </Alert>
       )}
       {plan.warning && <Alert color="yellow">{plan.warning}</Alert>}

@@ -8,6 +8,7 @@ import { bytes, count, exactTime } from "../language/format";
 import { Chart } from "../ui/chart/Chart";
 import { ACCENT, type Figure, RED, significant } from "../ui/chart/figure";
 import { useDialog } from "../ui/Dialog";
+import { ifReadable } from "../ui/ifReadable";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { MomentParameter } from "../ui/timeInputs";
@@ -18,7 +19,7 @@ import { type Activity, notableLosses, type Step, timelineOf } from "./activity"
 import { type RecoveryWindow, useMay } from "./queries";
 import { RestoreDialog } from "./RestoreDialog";
 import { t } from "./texts";
-import { exactLength, isMoment, micros, UNITS } from "./times";
+import { earliestOffered, exactLength, isMoment, micros, UNITS } from "./times";
 import { CreateView } from "./Views";
 
 const SPANS = [UNITS.hour, UNITS.day, 7 * UNITS.day];
@@ -75,12 +76,12 @@ export function Timeline({ bucket, window, own }: { bucket: string; window: Reco
       <Group gap="xs" align="flex-end">
         <MomentParameter name="at" label={t.moment} />
         {browse && (
-          <Button disabled={disabled} onClick={() => browse(at)}>
+          <Button disabled={disabled} onClick={ifReadable(() => browse(at))}>
             {t.browse}
           </Button>
         )}
         {restore && (
-          <Button variant="default" disabled={disabled} onClick={() => restore(at)}>
+          <Button variant="default" disabled={disabled} onClick={ifReadable(() => restore(at))}>
             {t.restore}
           </Button>
         )}
@@ -88,7 +89,7 @@ export function Timeline({ bucket, window, own }: { bucket: string; window: Reco
           <Button
             variant="default"
             disabled={disabled}
-            onClick={() => open((close) => <CreateView bucket={bucket} at={at} onClose={close} />)}
+            onClick={ifReadable(() => open((close) => <CreateView bucket={bucket} at={at} onClose={close} />))}
           >
             {t.createView}
           </Button>
@@ -96,7 +97,7 @@ export function Timeline({ bucket, window, own }: { bucket: string; window: Reco
       </Group>
       {outside && (
         <Text role="alert" c={`var(${RED})`}>
-          {t.outside(exactTime(window.earliest))}
+          {t.outside(exactTime(earliestOffered(window)))}
         </Text>
       )}
       <Loaded query={activity} height={440}>
@@ -114,14 +115,16 @@ interface StepsProps {
   onBefore: ((moment: string) => unknown) | false;
 }
 
-function Steps({ activity, window: { earliest, latest }, onBefore }: StepsProps) {
+function Steps({ activity, window, onBefore }: StepsProps) {
+  const { earliest, latest } = window;
   const [at, setAt] = useParameter("at");
   const [pointedAt, setPointedAt] = useState<number>();
   const timeline = useMemo(() => timelineOf(activity), [activity]);
   const { seconds, points } = timeline;
   const moments = points.map((step) => (step ? step.before || step.time : latest));
-  const first = moments.findIndex((moment) => micros(moment) >= micros(earliest));
   const last = points.length - 1;
+  const offered = micros(earliestOffered(window));
+  const first = moments.findIndex((moment, index) => index === last || micros(moment) >= offered);
   // The moment before a step's first loss can lie one microsecond before the step.
   const chosen = isMoment(at) && at !== latest ? seconds.findLastIndex((start) => start * 1e6 <= micros(at) + 1) : last;
   const pick = useCallbackRef((index: number | undefined) => setAt(moments[Math.max(first, index ?? last)] ?? ""));

@@ -72,7 +72,8 @@ export function Views({ bucket, own }: { bucket: string; own: boolean }) {
 }
 
 export function CreateView({ bucket, at, onClose }: { bucket: string; at: string; onClose: () => void }) {
-  const [name, setName] = useState("");
+  const [typed, setTyped] = useState("");
+  const name = typed.trim();
   return (
     <FormDialog
       title={t.createView}
@@ -85,12 +86,7 @@ export function CreateView({ bucket, at, onClose }: { bucket: string; at: string
       <Text>
         {t.viewText} {t.viewShows(exactTime(at))}
       </Text>
-      <TextInput
-        label={common.name}
-        value={name}
-        onChange={(event) => setName(event.target.value.trim())}
-        data-autofocus
-      />
+      <TextInput label={common.name} value={typed} onChange={(event) => setTyped(event.target.value)} data-autofocus />
     </FormDialog>
   );
 }

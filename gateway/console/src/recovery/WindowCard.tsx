@@ -1,9 +1,10 @@
-import { Alert, Button, Group, NativeSelect, Text, TextInput } from "@mantine/core";
+import { Alert, Button, Group, Text } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { admin, answer } from "../api/admin";
 import { type Condition, replacing } from "../api/revisions";
 import { bytes, exactTime } from "../language/format";
+import { DurationInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { act, showDone } from "../ui/notices";
@@ -12,7 +13,7 @@ import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
 import { about, type RecoveryWindow, useMay, useWindow } from "./queries";
 import { t } from "./texts";
-import { exactLength, inWholeUnits, lengthArgument, UNITS, type Unit } from "./times";
+import { earliestOffered, exactLength, lengthArgument, UNITS } from "./times";
 
 const SUGGESTED_SECONDS = 14 * UNITS.day;
 
@@ -61,7 +62,7 @@ export function WindowCard({ window }: { window: RecoveryWindow }) {
       <Facts
         facts={[
           [t.length, lengthSeconds ? exactLength(lengthSeconds) : t.off],
-          !!earliest && [t.earliest, exactTime(earliest)],
+          !!earliest && [t.earliest, exactTime(earliestOffered(window))],
           lengthSeconds + window.keptVersions > 0 && [
             t.kept,
             t.keptAmount(bytes(window.keptBytes), window.keptVersions),
@@ -98,11 +99,9 @@ export function KeepLength({ bucket }: { bucket: string }) {
 
 function WindowDialog({ window, off, onClose }: { window: RecoveryWindow; off: boolean; onClose: () => void }) {
   const { bucket, lengthSeconds, longestSeconds } = window;
-  const [firstAmount, firstUnit] = inWholeUnits(lengthSeconds || Math.min(SUGGESTED_SECONDS, longestSeconds));
-  const [amount, setAmount] = useState(String(firstAmount));
-  const [unit, setUnit] = useState(firstUnit);
-  const seconds = off ? 0 : Number(amount) * UNITS[unit];
-  const wrong = !off && !(/^[1-9]\d*$/.test(amount) && seconds <= longestSeconds);
+  const [typed, setTyped] = useState<number | undefined>(lengthSeconds || Math.min(SUGGESTED_SECONDS, longestSeconds));
+  const seconds = off ? 0 : (typed ?? 0);
+  const wrong = !off && !(Number.isInteger(seconds) && seconds > 0 && seconds <= longestSeconds);
   return (
     <FormDialog
       title={t.window}
@@ -114,22 +113,14 @@ function WindowDialog({ window, off, onClose }: { window: RecoveryWindow; off: b
       onClose={onClose}
     >
       {!off && (
-        <Group grow align="flex-start">
-          <TextInput
-            label={t.length}
-            inputMode="numeric"
-            value={amount}
-            error={wrong && t.badLength(exactLength(longestSeconds))}
-            onChange={(event) => setAmount(event.target.value)}
-            data-autofocus
-          />
-          <NativeSelect
-            label={t.unit}
-            data={Object.entries(t.units).map(([value, label]) => ({ value, label }))}
-            value={unit}
-            onChange={(event) => setUnit(event.target.value as Unit)}
-          />
-        </Group>
+        <DurationInput
+          label={t.length}
+          required
+          data-autofocus
+          value={typed}
+          onChange={setTyped}
+          error={wrong && typed !== undefined && t.badLength(exactLength(longestSeconds))}
+        />
       )}
       <Text>{!wrong && seconds < lengthSeconds ? t.shorteningWaits(exactLength(lengthSeconds)) : t.commitment}</Text>
     </FormDialog>

@@ -19,12 +19,15 @@ import { t } from "./texts";
 import { Views } from "./Views";
 import { WindowCard } from "./WindowCard";
 
+/** The window moves on while the page is open. */
+const REFRESH_MILLIS = 60_000;
+
 /** A bucket's tab. `listed` tells whether it is among the person's own buckets, because a role does not open files. */
 export default function Recovery({ listed }: { listed: boolean }) {
   const bucket = useBucket();
   const [at] = useParameter("at");
   const { accountId } = useSession().sender;
-  const query = useWindow(bucket);
+  const query = useWindow(bucket, true, REFRESH_MILLIS);
   const found = query.data?.bucket ?? bucket;
   const deleted = useDeletedBuckets(isDeleted(bucket)).data?.find((each) => each.bucket === found);
   const shortens = !!query.data?.nextLengthFrom && !query.data.deleted;

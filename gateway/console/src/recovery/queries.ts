@@ -4,8 +4,8 @@ export type RecoveryWindow = Schema["ShownWindow"];
 
 export const about = (bucket: string) => ({ params: { path: { bucket } } });
 
-export const useWindow = (bucket: string, enabled = true) =>
-  useAdmin("get", "/v1/buckets/{bucket}/window", about(bucket), { gcTime: 0, enabled });
+export const useWindow = (bucket: string, enabled = true, refetchInterval?: number) =>
+  useAdmin("get", "/v1/buckets/{bucket}/window", about(bucket), { gcTime: 0, enabled, refetchInterval });
 
 export const deleteView = (view: string) => admin.DELETE("/v1/views/{view}", { params: { path: { view } } });
 

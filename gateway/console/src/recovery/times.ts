@@ -1,4 +1,6 @@
 import { locale } from "../language/catalogue";
+import { durationArgument, durationInWords } from "../language/durations";
+import type { RecoveryWindow } from "./queries";
 
 /** A moment has more digits than a `Date`, so it always travels as the server's text. This is for comparisons. */
 export function micros(moment: string): number {
@@ -7,25 +9,20 @@ export function micros(moment: string): number {
 
 export const isMoment = (text: string) => /^\d{4}-.*T/.test(text) && !Number.isNaN(Date.parse(text));
 
-export const UNITS = { day: 86_400, hour: 3600, minute: 60, second: 1 };
+export const UNITS = { day: 86_400, hour: 3600, minute: 60 };
 
-export type Unit = keyof typeof UNITS;
-
-/** A length in the largest unit that needs no rounding. */
-export function inWholeUnits(seconds: number): [number, Unit] {
-  const unit = (["day", "hour", "minute"] as const).find((each) => seconds % UNITS[each] === 0) ?? "second";
-  return [seconds / UNITS[unit], unit];
-}
-
-export function exactLength(seconds: number): string {
-  const [amount, unit] = inWholeUnits(seconds);
-  return new Intl.NumberFormat(locale, { style: "unit", unit, unitDisplay: "long" }).format(amount);
-}
+export const exactLength = (seconds: number) => durationInWords(seconds, locale);
 
 /** A length as the admin API reads it. */
-export function lengthArgument(seconds: number): string {
-  const [amount, unit] = inWholeUnits(seconds);
-  return seconds ? `${amount}${unit[0]}` : "off";
+export const lengthArgument = (seconds: number) => (seconds ? durationArgument(seconds) : "off");
+
+/** The time that a person gets to use the earliest moment, before the window has moved past it. */
+const LEEWAY_SECONDS = 10 * UNITS.minute;
+
+/** The earliest moment that the page offers. It is a whole second, so that it can be typed as it is shown. */
+export function earliestOffered({ earliest, latest, lengthSeconds }: RecoveryWindow): string {
+  const lasting = micros(latest) / 1e6 - lengthSeconds + Math.min(LEEWAY_SECONDS, lengthSeconds / 10);
+  return new Date(Math.ceil(Math.max(micros(earliest) / 1e6, lasting)) * 1000).toISOString();
 }
 
 /** The usual lengths of a new bucket's window, as options of a select. */

@@ -120,7 +120,7 @@ export const de: typeof en = {
   httpsOnlyLocksOut:
     "Sie verwenden die Konsole über HTTP, daher wird auch sie abgelehnt. Dann kann hier nur noch der Root-Benutzer des Kontos die Richtlinie ändern.",
   principal: "Konto oder Benutzer",
-  principalText: "Die ID eines Kontos oder ein ARN wie arn:aws:iam::123456789012:user/ann",
+  principalText: "Die ID eines Kontos, ein Benutzer wie ann@123456789012 oder ein ARN",
   folder: "Ordner",
   addToPolicy: "Zur Richtlinie hinzufügen",
   publicAccess: "Sperre für öffentlichen Zugriff",
@@ -138,7 +138,8 @@ export const de: typeof en = {
   methods: "Methoden",
   allowedHeaders: "Erlaubte Anfrage-Header",
   exposedHeaders: "Antwort-Header, die Skripte lesen dürfen",
-  maxAge: "Browser merken sich die Erlaubnis für (Sekunden)",
+  maxAge: "Browser merken sich die Erlaubnis für",
+  wholeSeconds: "Geben Sie ganze Sekunden ein.",
   listHint: (example) => `Zum Beispiel ${example}. Drücken Sie nach jedem Wert die Eingabetaste.`,
   logs: "Zugriffsprotokolle",
   logsText: "Zeichnet jede Anfrage an den Bucket in Dateien auf.",
@@ -217,6 +218,6 @@ export const de: typeof en = {
   ownerEnforced: "Alle Dateien gehören dem Konto des Buckets. ACLs gelten nicht.",
   ownerPreferred: "Eine Datei gehört dem Hochladenden, sofern er sie nicht übergibt. ACLs gelten.",
   objectWriter: "Eine Datei gehört dem Hochladenden. ACLs gelten.",
-  principalByName: "Name oder ID eines Kontos, oder ein ARN wie arn:aws:iam::123456789012:user/ann",
+  principalByName: "Name oder ID eines Kontos, ein Benutzer wie ann@lab oder ein ARN",
   needsId: "Sie dürfen Konten nicht nach Namen suchen. Fragen Sie den Inhaber nach der zwölfstelligen ID.",
 };

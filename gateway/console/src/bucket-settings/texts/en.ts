@@ -117,7 +117,7 @@ export const en = {
   httpsOnlyLocksOut:
     "You are using the console over plain HTTP, so it will be refused too. Only the account's root can then change the policy here.",
   principal: "Account or user",
-  principalText: "An account's id, or an ARN such as arn:aws:iam::123456789012:user/ann",
+  principalText: "An account's id, a user such as ann@123456789012, or an ARN",
   folder: "Folder",
   addToPolicy: "Add to the policy",
   publicAccess: "Public-access block",
@@ -135,7 +135,8 @@ export const en = {
   methods: "Methods",
   allowedHeaders: "Allowed request headers",
   exposedHeaders: "Response headers that scripts may read",
-  maxAge: "Browsers remember the permission for (seconds)",
+  maxAge: "Browsers remember the permission for",
+  wholeSeconds: "Enter whole seconds.",
   listHint: (example: string) => `For example ${example}. Press Enter after each.`,
   logs: "Access logs",
   logsText: "Records every request to the bucket in files.",
@@ -214,6 +215,6 @@ export const en = {
   ownerEnforced: "The bucket's account owns all files. ACLs are ignored.",
   ownerPreferred: "The uploader owns a file, unless it hands the file over. ACLs apply.",
   objectWriter: "The uploader owns a file. ACLs apply.",
-  principalByName: "An account's name or id, or an ARN such as arn:aws:iam::123456789012:user/ann",
+  principalByName: "An account's name or id, a user such as ann@lab, or an ARN",
   needsId: "You may not look up accounts by name. Ask the account's owner for its id, which has 12 digits.",
 };

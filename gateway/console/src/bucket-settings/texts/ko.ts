@@ -117,7 +117,7 @@ export const ko: typeof en = {
   httpsOnlyLocksOut:
     "콘솔을 HTTP로 사용 중이므로 콘솔도 거부됩니다. 그 후에는 계정의 루트만 여기서 정책을 바꿀 수 있습니다.",
   principal: "계정 또는 사용자",
-  principalText: "계정 ID 또는 arn:aws:iam::123456789012:user/ann 형식의 ARN",
+  principalText: "계정 ID, ann@123456789012 같은 사용자 또는 ARN",
   folder: "폴더",
   addToPolicy: "정책에 추가",
   publicAccess: "퍼블릭 액세스 차단",
@@ -134,7 +134,8 @@ export const ko: typeof en = {
   methods: "메서드",
   allowedHeaders: "허용할 요청 헤더",
   exposedHeaders: "스크립트가 읽을 수 있는 응답 헤더",
-  maxAge: "브라우저가 허용을 기억하는 시간(초)",
+  maxAge: "브라우저가 허용을 기억하는 시간",
+  wholeSeconds: "초 단위의 정수로 입력하세요.",
   listHint: (example) => `예: ${example}. 항목마다 Enter 키를 누르세요.`,
   logs: "액세스 로그",
   logsText: "버킷에 대한 모든 요청을 파일로 기록합니다.",
@@ -211,6 +212,6 @@ export const ko: typeof en = {
   ownerEnforced: "버킷의 계정이 모든 파일을 소유합니다. ACL은 무시됩니다.",
   ownerPreferred: "넘겨주지 않는 한 업로드한 계정이 파일을 소유합니다. ACL이 적용됩니다.",
   objectWriter: "업로드한 계정이 파일을 소유합니다. ACL이 적용됩니다.",
-  principalByName: "계정 이름이나 ID, 또는 arn:aws:iam::123456789012:user/ann 같은 ARN",
+  principalByName: "계정 이름이나 ID, ann@lab 같은 사용자 또는 ARN",
   needsId: "이름으로 계정을 찾을 권한이 없습니다. 계정 소유자에게 12자리 ID를 문의하세요.",
 };

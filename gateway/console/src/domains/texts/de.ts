@@ -23,6 +23,7 @@ export const de: typeof en = {
   key: "Privater Schlüssel (PEM)",
   keyHint: "Er wird verschlüsselt gespeichert und nie wieder angezeigt.",
   setCertificate: "Zertifikat festlegen",
+  replaceCertificate: "Zertifikat ersetzen",
   removeCertificate: "Zertifikat entfernen",
   removeCertificateText:
     "Das Zertifikat und sein Schlüssel werden gelöscht. Die Domain bleibt, aber HTTPS schlägt fehl, bis der Speicher ein anderes Zertifikat dafür hat.",

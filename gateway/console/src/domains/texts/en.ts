@@ -21,6 +21,7 @@ export const en = {
   key: "Private key (PEM)",
   keyHint: "It is stored encrypted and never shown again.",
   setCertificate: "Set certificate",
+  replaceCertificate: "Replace certificate",
   removeCertificate: "Remove certificate",
   removeCertificateText:
     "The certificate and its key are erased. The domain stays, but HTTPS fails until the store has another certificate for it.",

@@ -23,6 +23,7 @@ export const ko: typeof en = {
   key: "개인 키 (PEM)",
   keyHint: "암호화되어 저장되며 다시 표시되지 않습니다.",
   setCertificate: "인증서 설정",
+  replaceCertificate: "인증서 교체",
   removeCertificate: "인증서 제거",
   removeCertificateText:
     "인증서와 키가 삭제됩니다. 도메인은 유지되지만 다른 인증서가 준비될 때까지 HTTPS가 작동하지 않습니다.",

@@ -6,14 +6,13 @@ export const de: typeof en = {
   windowText:
     "Bewahrt alles Gelöschte und Überschriebene auf, sodass Sie jeden Zeitpunkt ansehen und wiederherstellen können.",
   withheld:
-    "Sie dürfen das Fenster dieses Buckets nicht sehen. Wenn Sie Dateien verloren haben, wenden Sie sich an einen Administrator seines Kontos.",
+    "Sie dürfen das Fenster dieses Buckets nicht sehen. Wenn Sie Dateien verloren haben, bitten Sie einen Administrator seines Kontos, sie wiederherzustellen oder Ihnen admin:GetRecoveryWindow und admin:RollBackBucket zu erlauben, die s3:* nicht umfasst.",
   switchOn: "Einschalten",
   switchOff: "Ausschalten",
   off: "Aus",
   length: "Dauer",
-  unit: "Einheit",
-  units: { day: "Tage", hour: "Stunden", minute: "Minuten", second: "Sekunden" },
-  badLength: (longest) => `Geben Sie eine ganze Zahl ein. Die Höchstdauer ist ${longest}.`,
+  badLength: (longest) =>
+    `Geben Sie mindestens eine Sekunde und nur ganze Sekunden ein. Die Höchstdauer ist ${longest}.`,
   earliest: "Frühester Zeitpunkt",
   kept: "Aufbewahrte Daten",
   keptAmount: (size, n) => `${size} in ${plural(n, "Version", "Versionen")}`,
@@ -76,7 +75,7 @@ export const de: typeof en = {
   newBucketHint: "Leer lassen, um am ursprünglichen Ort wiederherzustellen.",
   plan: "Plan",
   nothingToRestore: "Für diesen Zeitpunkt gibt es nichts wiederherzustellen.",
-  undeletes: "Der Bucket kommt mit seinen Einstellungen zurück.",
+  undeletes: "Der Bucket kommt mit seinen Einstellungen und Links zurück.",
   planned: {
     missing: (n) => `${plural(n, "gelöschte Datei kommt", "gelöschte Dateien kommen")} zurück.`,
     changed: (n) => `${plural(n, "Datei erhält", "Dateien erhalten")} den früheren Inhalt.`,
@@ -91,9 +90,11 @@ export const de: typeof en = {
   disabledRules: (rules) =>
     `Diese Lebenszyklusregeln werden zuerst deaktiviert, weil sie die Dateien erneut löschen könnten: ${rules}.`,
   changedSettings: (settings) =>
-    `Diese Einstellungen wurden nach dem Zeitpunkt geändert und werden nicht wiederhergestellt. Prüfen Sie sie: ${settings}.`,
+    `Diese Einstellungen wurden nach dem Zeitpunkt geändert und bleiben, wie sie jetzt sind. Prüfen Sie sie: ${settings}.`,
   changedBeforeDeletion: (settings) =>
-    `Diese Einstellungen wurden kurz vor dem Löschen geändert und werden nicht wiederhergestellt. Prüfen Sie sie: ${settings}.`,
+    `Diese Einstellungen wurden kurz vor dem Löschen geändert und kommen mit diesen Änderungen zurück. Prüfen Sie sie: ${settings}.`,
+  linksReturn:
+    "Links, die weder abgelaufen noch widerrufen sind, funktionieren wieder. Widerrufen Sie unerwünschte im Reiter Links.",
   removesLaterVersions:
     "Spätere Uploads werden abgebrochen, und spätere Versionen werden entfernt, sobald ihre Sperren enden.",
   blocksPublicAccess:

@@ -3,14 +3,13 @@ import { plural } from "../../language/format";
 export const en = {
   window: "Recovery window",
   windowText: "Keeps everything that is deleted or overwritten, so that you can see and restore any moment.",
-  withheld: "You may not see the window of this bucket. If you have lost files, ask an administrator of its account.",
+  withheld:
+    "You may not see the window of this bucket. If you have lost files, ask an administrator of its account to restore them, or to grant you admin:GetRecoveryWindow and admin:RollBackBucket, which s3:* does not include.",
   switchOn: "Switch on",
   switchOff: "Switch off",
   off: "Off",
   length: "Length",
-  unit: "Unit",
-  units: { day: "Days", hour: "Hours", minute: "Minutes", second: "Seconds" },
-  badLength: (longest: string) => `Enter a whole number. The longest window is ${longest}.`,
+  badLength: (longest: string) => `Enter one or more whole seconds. The longest window is ${longest}.`,
   earliest: "Earliest moment",
   kept: "Kept data",
   keptAmount: (size: string, n: number) => `${size} in ${plural(n, "version", "versions")}`,
@@ -71,7 +70,7 @@ export const en = {
   newBucketHint: "Leave it empty to restore in place.",
   plan: "Plan",
   nothingToRestore: "There is nothing to restore for this moment.",
-  undeletes: "The bucket comes back with its settings.",
+  undeletes: "The bucket comes back with its settings and links.",
   planned: {
     missing: (n: number) => `${plural(n, "deleted file comes", "deleted files come")} back.`,
     changed: (n: number) => `${plural(n, "file gets its", "files get their")} earlier content.`,
@@ -86,9 +85,10 @@ export const en = {
   disabledRules: (rules: string) =>
     `These lifecycle rules are disabled first, because they could delete the files again: ${rules}.`,
   changedSettings: (settings: string) =>
-    `These settings were changed after that moment and are not restored, so check them: ${settings}.`,
+    `These settings were changed after that moment and stay as they are now, so check them: ${settings}.`,
   changedBeforeDeletion: (settings: string) =>
-    `These settings were changed shortly before the deletion and are not restored, so check them: ${settings}.`,
+    `These settings were changed shortly before the deletion and come back with those changes, so check them: ${settings}.`,
+  linksReturn: "Links that have not expired or been revoked will work again. Revoke unwanted ones in the tab Links.",
   removesLaterVersions: "Later uploads are aborted, and later versions are removed when their locks end.",
   blocksPublicAccess: "Public access is blocked, because one of these changes may have made the bucket public.",
   blockedPublicAccess: "Public access was blocked. Check the bucket's policy and ACL before you allow it again.",

@@ -149,10 +149,12 @@ class BucketSettingsConsoleIT {
                 console.field("Origins").fill("https://app.example.com");
                 console.field("Origins").press("Enter");
                 console.field("PUT").check();
+                console.field("Browsers remember the permission for").fill("1.5 hours");
             });
             var cors = s3.getBucketCors(get -> get.bucket(bucket)).corsRules().getFirst();
             assertThat(cors.allowedOrigins()).containsExactly("https://app.example.com");
             assertThat(cors.allowedMethods()).containsExactly("GET", "HEAD", "PUT");
+            assertThat(cors.maxAgeSeconds()).isEqualTo(5400);
 
             edit(
                     console,
@@ -202,7 +204,10 @@ class BucketSettingsConsoleIT {
         try (Console console = settingsOf(bucket)) {
             edit(console, "Lifecycle", () -> {
                 console.button("Add rule").click();
-                console.field("Prefix").fill("tmp/");
+                console.field("Prefix").fill("s3://" + bucket + "/tmp/");
+                console.field("Delete current versions").selectOption("date");
+                console.field("Date (UTC)").fill("Jan 31, 2040");
+                assertThat(console.text("tmp/: delete from 2040-01-31")).isVisible();
                 console.field("Delete current versions").selectOption("days");
                 console.field("Days").fill("3");
             });
@@ -268,6 +273,40 @@ class BucketSettingsConsoleIT {
             assertThat(console.page().navigate(site + "docs/missing").status()).isEqualTo(404);
             assertThat(console.text("This is 404.html")).isVisible();
         }
+    }
+
+    @Test
+    void aPolicyTemplateTakesTheNamesThatTheConsoleShows() {
+        String bucket = store.newBucket();
+        String arn = JsonMapper.shared()
+                .readTree(admin("POST", "accounts/-/users", "{'name':'eve@example.org'}"))
+                .get("arn")
+                .asString();
+        String account = arn.replaceAll("arn:aws:iam::|:user/.*", "");
+        try (Console console = settingsOf(bucket)) {
+            edit(console, "Bucket policy", () -> {
+                console.field("Account or user").fill("nobody@root");
+                console.button("Add to the policy").click();
+                assertThat(console.page().getByRole(AriaRole.ALERT)).containsText("nobody");
+
+                console.field("Account or user").fill(arn);
+                console.field("Folder").fill("s3://elsewhere/reports");
+                console.button("Add to the policy").click();
+                assertThat(console.field("Folder")).isFocused();
+
+                Map.of("a", "eve@example.org@root", "b", "eve@example.org@" + account, "c", arn, "d", "root", "e", account)
+                        .forEach((folder, name) -> {
+                            console.field("Account or user").fill(name);
+                            console.field("Folder").fill("s3://" + bucket + "/" + folder);
+                            console.button("Add to the policy").dblclick();
+                            String principal = name.contains("eve") ? arn : account;
+                            assertThat(console.page().getByText("to %s: %s/%s/*".formatted(principal, bucket, folder)))
+                                    .hasCount(1);
+                        });
+            });
+        }
+        String policy = s3.getBucketPolicy(get -> get.bucket(bucket)).policy();
+        assertThat(JsonMapper.shared().readTree(policy).get("Statement")).hasSize(10);
     }
 
     @Test

@@ -35,7 +35,7 @@ final class EventsConsoleIT {
             console.button("Add a target").click();
             console.field("Name").fill("thumbnails");
             console.field("Address").fill(hook.url());
-            console.field("Timeout").fill("45s");
+            console.field("Timeout").fill("0.75 minutes");
             console.assertAccessible();
             console.button("Save").click();
             assertThat(console.text("whsec_")).isVisible();

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
@@ -39,6 +40,10 @@ final class FormsIT {
             console.button("Edit: Lifecycle").click();
             Locator dialog = console.page().getByRole(AriaRole.DIALOG);
             console.button("Add rule").click();
+            String warning = "can delete them as soon as you save";
+            assertThat(dialog).not().containsText(warning);
+            console.field("Delete older versions after (days)").fill("30");
+            assertThat(dialog).containsText(warning);
             console.field("Larger than").pressSequentially("10 MB");
             console.field("Delete current versions").selectOption("days");
             console.field("Days").pressSequentially("1.5");
@@ -73,6 +78,29 @@ final class FormsIT {
         }
         assertThat(store.s3().listObjectVersions(list -> list.bucket(bucket)).deleteMarkers())
                 .hasSize(1);
+    }
+
+    @Test
+    void aSlowDoubleClickDoesNotPressTheOppositeButton() {
+        try (Console console = CHROMIUM.signedIn(store).go("/system/jobs")) {
+            Page page = console.page();
+            List<String> changes = new ArrayList<>();
+            page.onRequest(request -> {
+                if (request.method().equals("POST") && request.url().contains("/v1/jobs/")) {
+                    changes.add(request.url().replaceAll(".*/", ""));
+                }
+            });
+            console.button("Pause lifecycle").click();
+            // The second half of the double click waits until the first change has ended, and follows the row to its new place.
+            console.button("Resume lifecycle").hover();
+            page.mouse().down(new Mouse.DownOptions().setClickCount(2));
+            page.mouse().up(new Mouse.UpOptions().setClickCount(2));
+            console.link("lifecycle").click();
+            assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Paused");
+            assertThat(changes).containsExactly("pause");
+        } finally {
+            store.admin("POST", "/v1/jobs/lifecycle/resume").send();
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
@@ -26,6 +27,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The recovery window in the console, as an account, an operator and users with few rights see it. */
 @OwnStore
@@ -62,9 +64,9 @@ final class RecoveryConsoleIT {
             assertDeletionSays(console, "cannot be undone");
             console.link("Recovery").click();
             console.button("Switch on").click();
-            console.field("Length").fill("91");
+            console.field("Length").fill("91 days");
             assertThat(console.text("The longest window is 90 days.")).isVisible();
-            console.field("Length").fill("14");
+            console.field("Length").fill("2 weeks");
             console.assertAccessible();
             submit(console, "Save");
 
@@ -75,6 +77,15 @@ final class RecoveryConsoleIT {
             console.field("Moment").fill("2001-01-01T08:00");
             assertThat(console.text("Choose a moment between")).isVisible();
             assertThat(console.button("Show the files")).isDisabled();
+            String earliest = console.text("Choose a moment between").innerText().replaceAll(".*between | and now.", "");
+            assertThat(console.find(AriaRole.REGION, "Recovery window")).containsText(earliest);
+            console.field("Moment").fill(earliest);
+            console.button("Restore").click();
+            assertThat(console.text("There is nothing to restore for this moment.")).isVisible();
+            submit(console, "Cancel");
+            console.field("Moment").fill("2001-02-30");
+            console.button("Restore").click();
+            assertThat(console.field("Moment")).isFocused();
             console.find(AriaRole.SLIDER, "Position in the timeline").press("End");
             console.button("Create a view").click();
             console.field("Name").fill(bucket + "-then");
@@ -89,6 +100,17 @@ final class RecoveryConsoleIT {
 
             console.link("Files").click();
             assertDeletionSays(console, "keeps the data for about 14 days");
+        }
+    }
+
+    @Test
+    void aFullWindowOffersAMomentThatLastsUntilItIsUsed() {
+        ObjectNode window = (ObjectNode) admin(account, "PUT", "buckets/" + bucket + "/window", "{'length':'14d'}");
+        window.put("earliest", "2027-01-01T08:00:00.5Z").put("latest", "2027-01-15T08:00:00.5Z");
+        try (Console console = CHROMIUM.open(store.adminEndpoint(), options -> options.setTimezoneId("UTC"))) {
+            console.page().route("**/window", route -> route.fulfill(new Route.FulfillOptions().setBody(window.toString())));
+            console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY).go("/buckets/" + bucket + "/recovery");
+            assertThat(console.find(AriaRole.REGION, "Recovery window")).containsText("8:10:01");
         }
     }
 
@@ -165,6 +187,10 @@ final class RecoveryConsoleIT {
     @Test
     void aDeletedBucketIsReadAndBroughtBack() throws IOException {
         suffersAnAttack();
+        admin(account, "PATCH", "buckets/" + bucket + "/profile", "{'switches':{'delivery.policy':'signed'}}");
+        String link = admin(account, "POST", "buckets/" + bucket + "/delivery/links", "{'key':'notes.txt'}")
+                .get("url")
+                .asString();
         admin(store, "DELETE", "buckets/" + bucket + "?force=true", "");
         try (Console console = CHROMIUM.signedIn(account)) {
             console.page()
@@ -190,10 +216,12 @@ final class RecoveryConsoleIT {
             assertThat(console.button(BEFORE)).isVisible();
             console.assertAccessible();
             console.button("Bring the bucket back").click();
+            assertThat(console.text("come back with those changes")).containsText("will work again");
             submit(console, "Bring the bucket back");
             assertThat(console.find(AriaRole.REGION, "Last restore")).containsText("Restored");
             console.link("Files").click();
             assertThat(console.row("notes.txt")).isVisible();
+            console.page().waitForCondition(() -> console.page().request().get(link).ok());
             assertThat(views()).as("the view that a download may still need").hasSize(1);
         }
     }
@@ -267,6 +295,8 @@ final class RecoveryConsoleIT {
             assertThat(console.text("You may not see the window of this bucket."))
                     .isVisible();
             console.assertAccessible();
+            assertThat(console.link("Recovery")).isVisible();
+            assertThat(console.text("admin:GetRecoveryWindow")).isVisible();
             console.link("Files").click();
             List<String> asked = new ArrayList<>();
             console.page().onRequest(request -> asked.add(request.url()));
