@@ -25,7 +25,8 @@ final class ConsoleRulesTest {
 
     /** The files with a plain field that looks like one of the kinds, and their reasons. */
     private static final Map<String, String> PLAIN_FIELDS =
-            Map.of("security/deviceDialogs.tsx", "a one-time code is a text of digits");
+            Map.of("recovery/ChooseBucket.tsx", "filters the names of buckets",
+            "security/deviceDialogs.tsx", "a one-time code is a text of digits");
 
     private static final String WORDS_OF_KINDS =
             "size|quota|bytes|below|bandwidth|days?|date|until|expires|interval|timeout|time|length|path|prefix|folder|accounts";
