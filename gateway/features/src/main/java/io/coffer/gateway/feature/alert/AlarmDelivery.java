@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +45,10 @@ public final class AlarmDelivery implements Measured {
     /** The channels of all destinations that were ever configured, by their names, so that a change of the settings forgets nothing. */
     private final Map<String, Channel> known = new ConcurrentHashMap<>();
 
-    private final Queue<Farewell> farewells = new ConcurrentLinkedQueue<>();
+    /** The last accepted test for each name. New settings are tested before they have a channel. */
+    private final Map<String, AcceptedTest> tests = new ConcurrentHashMap<>();
+
+    private final Farewells farewells;
 
     private volatile String store = "";
     private volatile List<Channel> channels = List.of();
@@ -88,6 +89,8 @@ public final class AlarmDelivery implements Measured {
     /** The destinations of the gateways that have answered. */
     public record States(List<State> states, List<Omission> omissions) {}
 
+    private record AcceptedTest(String place, long millis) {}
+
     record Question() {}
 
     record Answer(List<State> states) {}
@@ -102,6 +105,7 @@ public final class AlarmDelivery implements Measured {
         this.alarms = alarms;
         this.peers = peers;
         this.clock = clock;
+        this.farewells = new Farewells(peers);
         this.topic = peers.serve(new Peers.Topic<>(
                 "alarm-destinations", Question.class, Answer.class, _ -> new Answer(own()), Runnable::run));
         configure(settings, false);
@@ -124,6 +128,16 @@ public final class AlarmDelivery implements Measured {
         times.setDelays(settings.criticalAfter(), settings.warningAfter());
         store = settings.store();
         channels = List.copyOf(next);
+        noteTests();
+    }
+
+    private void noteTests() {
+        for (Channel channel : channels) {
+            AcceptedTest test = tests.get(channel.state().destination());
+            if (test != null) {
+                channel.noteTest(test.place(), test.millis());
+            }
+        }
     }
 
     /** Has the job tell the present destination of this name, if there is one, that the next {@link #configure} changes or removes it. */
@@ -135,7 +149,10 @@ public final class AlarmDelivery implements Measured {
 
     /** Sends a test message to a destination that need not be in use. */
     public void test(Destination destination, String storeName) throws IOException {
-        destination.send(new Message(storeName, peers.self().name(), clock.millis(), List.of(), List.of(), 0));
+        long now = clock.millis();
+        destination.send(new Message(storeName, peers.self().name(), now, List.of(), List.of(), 0));
+        tests.put(destination.name(), new AcceptedTest(destination.place(), now));
+        noteTests();
     }
 
     /** Empty without destinations. Each change of the settings restarts it, so it begins at once and finishes its step. Otherwise frequent changes would silence it. */
@@ -164,7 +181,7 @@ public final class AlarmDelivery implements Measured {
                 failures.add(e.getMessage());
             }
         }
-        farewells.removeIf(farewell -> farewell.step(times.due(), now));
+        farewells.step(times.due(), now);
         if (!failures.isEmpty()) {
             throw new IOException(String.join("; ", failures));
         }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * sent. A crash between the two repeats the message and never loses it. So it is not entered while some recipients are deferred.
  *
  * <p>Gateways may see different alarms, so one of them holds a lease for as long as anything is announced. While the ledger cannot be stored,
- * the gateways elect a sender instead, which enters its messages later. Only {@link #send} and {@link #state} are thread-safe.
+ * the gateways elect a sender instead, which enters its messages later. Only {@link #send}, {@link #noteTest} and {@link #state} are thread-safe.
  */
 final class Channel {
     private static final Logger LOG = LoggerFactory.getLogger(Channel.class);
@@ -91,6 +91,9 @@ final class Channel {
             // Its waiting messages go with it, so the new destination repeats them.
             unstored.clear();
             hasUnstored = false;
+        }
+        if (!destination.place().equals(other.place())) {
+            sentMillis = 0;
         }
         destination = other;
         store = storeName;
@@ -234,6 +237,13 @@ final class Channel {
         sent.increment();
         sentMillis = message.millis();
         failure = "";
+    }
+
+    /** Counts a test message that went past this channel, if it has arrived at the same place. */
+    void noteTest(String place, long millis) {
+        if (destination.place().equals(place) && millis > sentMillis) {
+            sentMillis = millis;
+        }
     }
 
     Farewell farewell(String author, long now) {

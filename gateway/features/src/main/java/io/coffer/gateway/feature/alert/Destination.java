@@ -22,6 +22,11 @@ public abstract class Destination {
     /** The recipients or the host, without secrets. */
     abstract String address();
 
+    /** The same for all destinations whose messages arrive at the same place. It may contain a secret. */
+    String place() {
+        return address();
+    }
+
     /** Whether a program reads the messages, which expects the beginning and the end of every single alarm. */
     boolean takesConsequences() {
         return false;

@@ -56,6 +56,11 @@ public final class WebhookDestination extends Destination {
     }
 
     @Override
+    String place() {
+        return url.toString();
+    }
+
+    @Override
     boolean takesConsequences() {
         return true;
     }

@@ -411,4 +411,24 @@ class AlarmDeliveryTest {
         assertThat(failures).isEmpty();
         assertThat(first.delivery.job()).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChangedDestinationIsToldOnceByAGatewayThatReachesIt(boolean firstReachesIt) {
+        first.reachesDestination = firstReachesIt;
+        second.delivery.announceChange("email", "ann");
+        first.delivery.announceChange("email", "ann");
+        pass(3);
+        assertThat(received).extracting(Message::node).containsExactly(firstReachesIt ? "gw-1" : "gw-2");
+    }
+
+    @Test
+    void theTestOfNewSettingsIsTheirLastMessage() throws IOException {
+        first.delivery.configure(AlarmDelivery.Settings.NONE, false);
+        first.delivery.test(first, "Lab");
+        first.delivery.configure(new AlarmDelivery.Settings("Lab", Duration.ZERO, Duration.ZERO, List.of(first)), true);
+        assertThat(first.delivery.states().states())
+                .extracting(AlarmDelivery.State::sentMillis)
+                .containsExactly(now, 0L);
+    }
 }
