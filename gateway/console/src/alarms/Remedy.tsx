@@ -1,9 +1,10 @@
-import { Button, Group, Text } from "@mantine/core";
+import { Anchor, Button, Group, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { Task } from "../palette/tasks";
 import { useSession } from "../session/useSession";
 import "./alarms.css";
+import { manualAt } from "../ui/manual";
 import { Prose } from "../ui/Prose";
 import { t } from "./texts";
 
@@ -14,10 +15,12 @@ export interface Offer {
   tasks?: Task[];
   /** Buttons that act on the spot. */
   buttons?: ReactNode;
+  /** The page of the manual that explains the remedy. */
+  manual?: string;
 }
 
 /** The remedy of an alarm or of an item of the hardening list. */
-export function Remedy({ text, advice, tasks = [], buttons }: Offer & { text: string }) {
+export function Remedy({ text, advice, tasks = [], buttons, manual }: Offer & { text: string }) {
   const { may } = useSession();
   const original = (
     <Text c="dimmed">
@@ -36,6 +39,11 @@ export function Remedy({ text, advice, tasks = [], buttons }: Offer & { text: st
             </Button>
           ))}
         {buttons}
+        {manual && (
+          <Anchor href={manualAt(manual)} target="_blank" size="sm">
+            {t.instructions}
+          </Anchor>
+        )}
       </Group>
       {advice && (
         <details className="as-command">

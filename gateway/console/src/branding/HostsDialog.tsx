@@ -1,8 +1,8 @@
-import { Textarea } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer } from "../api/admin";
 import type { Revised } from "../api/revisions";
 import { shell } from "../ui/Command";
+import { NamesInput } from "../ui/nameInputs";
 import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { t } from "./texts";
@@ -14,9 +14,7 @@ interface Props {
 }
 
 export function HostsDialog({ tenant, stored, onClose }: Props) {
-  const [typed, setTyped] = useState(stored.document.join("\n"));
-  const names = typed.split(/[\s,]+/).filter(Boolean);
-  const hosts = names.join(",");
+  const [hosts, setHosts] = useState(stored.document.join());
   const params = { path: { tenant } };
   const read = async () => {
     const now = await answer(admin.GET("/v1/tenants/{tenant}/branding", { params }));
@@ -29,17 +27,16 @@ export function HostsDialog({ tenant, stored, onClose }: Props) {
       onClose={onClose}
       revision={stored.revision}
       read={read}
-      mine={names}
+      mine={hosts.split(",").filter(Boolean)}
       onSubmit={(headers) => admin.PUT("/v1/tenants/{tenant}/branding/hosts", { params, headers, body: { hosts } })}
       command={shell("coffer admin branding set-hosts", `--tenant=${tenant}`, hosts) + (hosts ? "" : " ''")}
     >
-      <Textarea
+      <NamesInput
         label={t.hosts}
         description={t.hostsHint}
         placeholder="console.example.com"
-        rows={4}
-        value={typed}
-        onChange={(event) => setTyped(event.target.value)}
+        value={hosts}
+        onChange={setHosts}
         data-autofocus
       />
     </RevisedDialog>

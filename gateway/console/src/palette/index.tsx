@@ -7,30 +7,16 @@ import { Dialog } from "../ui/Dialog";
 import { Failure } from "../ui/Failure";
 import { common } from "../ui/texts";
 import { Name } from "../ui/values";
-import { type Entry, useNames, usePlaces } from "./entries";
+import { useNames, usePlaces } from "./entries";
+import { relevance } from "./relevance";
 import { t } from "./texts";
-
-/** Zero for an entry that lacks one of the typed words. A title counts more than the other words for a page. */
-function relevance({ title, words = "" }: Entry, typed: string): number {
-  const name = title.toLowerCase();
-  const others = ` ${words.toLowerCase()}`;
-  const parts = typed.split(/\s+/);
-  if (!parts.every((word) => name.includes(word) || others.includes(` ${word}`))) return 0;
-  const matches = [
-    parts.every((word) => name.includes(word)),
-    name.includes(typed),
-    name.startsWith(typed),
-    name === typed,
-  ];
-  return 1 + matches.filter(Boolean).length;
-}
 
 /** Jumps to a page, an action, or anything that has a name. */
 export default function Palette({ onClose }: { onClose: () => void }) {
   const navigate = useNavigate();
   const [query, setQuery] = useState("");
-  const typed = query.trim().toLowerCase();
-  const names = useNames(query.trim());
+  const typed = query.trim();
+  const names = useNames(typed);
   const found = [...usePlaces(), ...names.entries]
     .map((entry) => ({ ...entry, rank: relevance(entry, typed) }))
     .filter(({ rank }) => rank > 0)

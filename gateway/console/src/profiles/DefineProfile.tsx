@@ -40,6 +40,7 @@ export function DefineProfile({ base, taken, onClose }: Props) {
       size="lg"
       submit={common.save}
       disabled={pairs.length === 0}
+      confirmWith={!revising && taken.includes(profile) ? profile : undefined}
       command={shell(
         "coffer admin profile define",
         profile,
@@ -64,7 +65,7 @@ export function DefineProfile({ base, taken, onClose }: Props) {
         return (
           setting && (
             <Group key={name} gap="xs" align="flex-end" wrap="nowrap">
-              <Box flex={1} title={setting.meaning}>
+              <Box flex={1} miw={0}>
                 <ValueField
                   label={name}
                   setting={setting}

@@ -83,7 +83,6 @@ export function EditSetting({ level, setting, make, onClose }: Props & { setting
       onSubmit={() => make(change)}
       onClose={onClose}
     >
-      <Hint>{setting.meaning}</Hint>
       <ValueField label={t.value} setting={setting} value={value} onChange={setValue} />
       <Hint>
         {t.defaultIs(setting.defaultValue || t.emptyValue)} {setting.guard && t.enforcedMeaning}

@@ -12,6 +12,7 @@ import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { act } from "../ui/notices";
 import { Section } from "../ui/Page";
+import { Prose } from "../ui/Prose";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { ChooseProfile, EditSetting } from "./LevelDialogs";
@@ -105,7 +106,7 @@ export function LevelProfile({ level }: { level: Level }) {
           <Stack gap={4}>
             {notes.map((note) => (
               <Text key={note} size="sm">
-                {note}
+                <Prose>{note}</Prose>
               </Text>
             ))}
           </Stack>
@@ -161,8 +162,8 @@ function Meaning({ setting }: { setting: Setting }) {
           </Badge>
         )}
       </Group>
-      <Text size="xs" c="dimmed" visibleFrom="sm">
-        {setting.meaning}
+      <Text size="xs" c="dimmed">
+        <Prose>{setting.meaning}</Prose>
       </Text>
     </Box>
   );

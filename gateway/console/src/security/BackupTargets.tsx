@@ -1,10 +1,13 @@
-import { Table, Text } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { Link } from "react-router";
 import { admin, answer, type Schema } from "../api/admin";
+import { rowsOf } from "../api/queries";
 import { bytes, duration } from "../language/format";
-import { Failure } from "../ui/Failure";
-import { Section } from "../ui/Page";
-import { State } from "../ui/values";
+import { numberColumn, stateColumn, textColumn } from "../ui/columns";
+import { ListSection } from "../ui/ListSection";
+import { Prose } from "../ui/Prose";
+import { Warning } from "../ui/Warning";
 import { t } from "./texts";
 
 /** A page covers a range of all buckets, so it may be empty. */
@@ -20,41 +23,48 @@ async function allTargets() {
 }
 
 export function BackupTargets() {
-  const { data = [], error, refetch } = useQuery({ queryKey: ["get", "/v1/backup-targets"], queryFn: allTargets });
-  if (data.length === 0 && !error) return null;
-  const span = (seconds: number) => (seconds ? duration(seconds) : t.target.none);
+  const query = useQuery({ queryKey: ["get", "/v1/backup-targets"], queryFn: allTargets });
+  if (!query.data?.length && !query.error) return null;
+  const { columns, none } = t.target;
+  const span = { format: (seconds: number) => (seconds ? duration(seconds) : none), wideOnly: true };
+  const unfit = query.data?.filter(({ faults }) => faults.length > 0) ?? [];
   return (
-    <Section title={t.target.title}>
-      {error && <Failure error={error} retry={refetch} />}
-      <Table.ScrollContainer type="native" minWidth={640} tabIndex={0}>
-        <Table aria-label={t.target.title}>
-          <Table.Thead>
-            <Table.Tr>
-              {t.target.columns.map((title) => (
-                <Table.Th key={title}>{title}</Table.Th>
-              ))}
-            </Table.Tr>
-          </Table.Thead>
-          <Table.Tbody>
-            {data.map((target) => (
-              <Table.Tr key={target.bucket}>
-                <Table.Td>{target.bucket}</Table.Td>
-                <Table.Td>{target.program}</Table.Td>
-                <Table.Td>{span(target.windowSeconds)}</Table.Td>
-                <Table.Td>{target.quotaBytes ? bytes(target.quotaBytes) : t.target.none}</Table.Td>
-                <Table.Td>{span(target.longestLockSeconds)}</Table.Td>
-                <Table.Td>{t.target.uploaded(target.daysSinceUpload)}</Table.Td>
-                <Table.Td>
-                  <State tone={target.faults.length ? "warning" : "good"}>
-                    {target.faults.length ? t.target.unfit : t.target.fit}
-                  </State>
-                  <Text size="sm">{target.faults.join(" ")}</Text>
-                </Table.Td>
-              </Table.Tr>
-            ))}
-          </Table.Tbody>
-        </Table>
-      </Table.ScrollContainer>
-    </Section>
+    <ListSection<Schema["ListedTarget"]>
+      title={t.target.title}
+      rows={rowsOf(query, (targets) => targets)}
+      rowKey={({ bucket }) => bucket}
+      empty={none}
+      columns={[
+        textColumn(columns.bucket, (target) => target.bucket),
+        textColumn(columns.program, (target) => target.program, { width: 110, wideOnly: true }),
+        numberColumn(columns.window, (target) => target.windowSeconds, { ...span, width: 150 }),
+        numberColumn(columns.quota, (target) => target.quotaBytes ?? 0, {
+          format: (size) => (size ? bytes(size) : none),
+          wideOnly: true,
+        }),
+        numberColumn(columns.lock, (target) => target.longestLockSeconds, { ...span, width: 130 }),
+        textColumn(columns.upload, (target) => t.target.uploaded(target.daysSinceUpload), {
+          width: 150,
+          wideOnly: true,
+          sortBy: (target) => target.daysSinceUpload,
+        }),
+        stateColumn(columns.state, ({ faults }) =>
+          faults.length ? ["warning", t.target.unfit] : ["good", t.target.fit],
+        ),
+      ]}
+    >
+      {unfit.length > 0 && (
+        <Warning>
+          {unfit.map(({ bucket, faults }) => (
+            <Text key={bucket} size="sm">
+              <b>{bucket}</b>: <Prose>{faults.join(" ")}</Prose>
+            </Text>
+          ))}
+          <Button component={Link} to="/overview" variant="default" size="xs" mt="xs">
+            {t.target.remedies}
+          </Button>
+        </Warning>
+      )}
+    </ListSection>
   );
 }

@@ -1,7 +1,9 @@
-import { Button, Switch, Text, TextInput } from "@mantine/core";
+import { Button, Checkbox, Switch, Text } from "@mantine/core";
 import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
+import { durationArgument } from "../language/durations";
 import { useSession } from "../session/useSession";
+import { DURATION, DurationInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
@@ -12,12 +14,19 @@ import { t } from "./texts";
 
 type Rule = Schema["SafeguardSettings"];
 
+const NEVER = "never";
+
 const OPTIONS = {
   secondFactor: "--second-factor",
   approvals: "--approvals",
   alarms: "--alarms",
   waitingTime: "--waiting-time",
 };
+
+function inWords(waitingTime: string) {
+  const seconds = DURATION.read(waitingTime);
+  return seconds === undefined ? t.noWaitingTime : DURATION.write(seconds);
+}
 
 export function Safeguards() {
   const query = useAdmin("get", "/v1/safeguards");
@@ -40,7 +49,7 @@ export function Safeguards() {
             facts={[
               [t.rule.secondFactor, state(secondFactor)],
               [t.rule.approvals, state(approvals)],
-              approvals && [t.rule.waitingTime, waitingTime === "never" ? t.noWaitingTime : waitingTime],
+              approvals && [t.rule.waitingTime, inWords(waitingTime)],
               [t.rule.alarms, state(alarms)],
             ]}
           />
@@ -54,7 +63,11 @@ export function Safeguards() {
 function RuleDialog({ before, onClose }: { before: Rule; onClose: () => void }) {
   const [typed, setTyped] = useState(before);
   const implied = typed.secondFactor || typed.approvals;
-  const waitingTime = typed.approvals ? typed.waitingTime.trim() : before.waitingTime;
+  const waited = DURATION.read(before.waitingTime);
+  const [seconds, setSeconds] = useState(waited);
+  const [never, setNever] = useState(before.waitingTime === NEVER);
+  const length = seconds === waited || seconds === undefined ? before.waitingTime : durationArgument(seconds);
+  const waitingTime = !typed.approvals ? before.waitingTime : never ? NEVER : length;
   const rule = { ...typed, alarms: typed.alarms || implied, waitingTime };
   const changed = (Object.keys(OPTIONS) as (keyof Rule)[]).filter((name) => rule[name] !== before[name]);
   const word = (value: string | boolean) => (value === true ? "on" : value === false ? "off" : value);
@@ -84,13 +97,23 @@ function RuleDialog({ before, onClose }: { before: Rule; onClose: () => void }) 
       {toggle("secondFactor")}
       {toggle("approvals")}
       {rule.approvals && (
-        <TextInput
-          label={t.rule.waitingTime}
-          description={t.ruleText.waitingTime}
-          required
-          value={typed.waitingTime}
-          onChange={(event) => setTyped({ ...typed, waitingTime: event.target.value })}
-        />
+        <>
+          {!never && (
+            <DurationInput
+              label={t.rule.waitingTime}
+              description={t.ruleText.waitingTime}
+              required
+              value={seconds}
+              onChange={setSeconds}
+            />
+          )}
+          <Checkbox
+            label={t.noWaitingTime}
+            description={t.ruleText.never}
+            checked={never}
+            onChange={() => setNever(!never)}
+          />
+        </>
       )}
       {toggle("alarms")}
       {(before.approvals || rule.approvals) && <Text>{t.ruleIsProtected}</Text>}

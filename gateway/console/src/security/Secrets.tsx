@@ -6,10 +6,32 @@ import { Snippet } from "../ui/Command";
 import { Loaded } from "../ui/Loaded";
 import { manualAt } from "../ui/manual";
 import { Section } from "../ui/Page";
+import { Prose } from "../ui/Prose";
 import { common } from "../ui/texts";
 import { Facts, Time } from "../ui/values";
 import { Warning } from "../ui/Warning";
+import { Affected } from "./Affected";
 import { t } from "./texts";
+
+/** The pages on which exposed secrets are replaced. The command that lists the remedies has those without a page. */
+const PAGES: Record<keyof typeof t.secrets.kinds, string | null> = {
+  OPERATORS: "/people",
+  ACCESS_KEYS: "/people/accounts",
+  PASSWORDS: "/people",
+  DEVICES: "/people",
+  REMOTES: "/replication",
+  PAIR: "/pair",
+  EVENT_TARGETS: "/events",
+  SETTINGS: "/system/settings",
+  PURGE_HOOKS: "/profiles",
+  DELIVERY_LINKS: "/buckets",
+  SWIFT_LINK_KEYS: null,
+  CERTIFICATES: "/system/certificates",
+  ACME_CERTIFICATES: "/system/certificates",
+  ENCRYPTION_KEY: null,
+  BACKUP_PASSPHRASE: "/backups",
+  METRICS_TOKEN: "/system/monitoring",
+};
 
 /** A renewal is started only by its command, because it ends the session and its keys must be saved in a file. */
 export function Secrets() {
@@ -55,7 +77,11 @@ function Running({ renewal }: { renewal: Schema["ListedRenewal"] }) {
         ]}
       />
       {renewal.driverDown && <Warning>{t.secrets.driverDown(renewal.driver)}</Warning>}
-      {renewal.problem && <Warning title={t.secrets.problem}>{renewal.problem}</Warning>}
+      {renewal.problem && (
+        <Warning title={t.secrets.problem}>
+          <Prose>{renewal.problem}</Prose>
+        </Warning>
+      )}
     </>
   );
 }
@@ -69,7 +95,9 @@ function Exposed() {
           <Warning title={t.secrets.exposed}>
             <List size="sm">
               {items.map(({ kind, count }) => (
-                <List.Item key={kind}>{`${t.secrets.kinds[kind]}: ${count}`}</List.Item>
+                <List.Item key={kind}>
+                  <Affected name={`${t.secrets.kinds[kind]}: ${count}`} to={PAGES[kind]} />
+                </List.Item>
               ))}
             </List>
             <Snippet text="coffer admin secrets status" label={t.secrets.remedies} />

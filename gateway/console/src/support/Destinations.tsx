@@ -5,6 +5,7 @@ import { rowsOf } from "../api/queries";
 import { Omissions } from "../audit/Omissions";
 import { useSession } from "../session/useSession";
 import { isFixed, SettingsDialog, subjectOf } from "../system/SettingsDialog";
+import { useSectionTask } from "../system/useSectionTask";
 import { sentenceColumn, textColumn, timeColumn } from "../ui/columns";
 import { useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
@@ -21,6 +22,8 @@ export function Destinations() {
   const query = useAdmin("get", "/v1/alarm-destinations");
   const sections = useAdmin("get", "/v1/config/sections").data?.items ?? [];
   const [dialog, open] = useDialog();
+  useSectionTask("webhook", "alarms.webhook", open);
+  useSectionTask("email", "alarms.email", open);
   const { may } = useSession();
   const [busy, setBusy] = useState(false);
   const test = () => {
@@ -57,10 +60,10 @@ export function Destinations() {
       rowKey={({ node, destination }) => `${node} ${destination}`}
       empty={t.noDestinations}
       columns={[
-        textColumn(t.destination, ({ destination, address }) => `${destination}: ${address}`),
-        textColumn(t.node, (row) => row.node, { wideOnly: true }),
+        sentenceColumn(t.destination, ({ destination, address }) => `${destination}: ${address}`),
+        textColumn(t.node, (row) => row.node),
         timeColumn(t.lastSent, (row) => row.lastSent, { width: 150 }),
-        sentenceColumn(t.failure, (row) => row.failure),
+        sentenceColumn(t.failure, (row) => row.failure, { wideOnly: true }),
       ]}
     >
       <Omissions omissions={query.data?.omissions ?? []} />

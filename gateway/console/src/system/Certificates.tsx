@@ -8,6 +8,7 @@ import { stateColumn, textColumn, timeColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
 import { act } from "../ui/notices";
+import { Prose } from "../ui/Prose";
 import { common } from "../ui/texts";
 import { Warning } from "../ui/Warning";
 import { t } from "./texts";
@@ -62,7 +63,9 @@ export function FailedOrder({ certificate: { name, lastError } }: { certificate:
   const retry = () => admin.POST("/v1/certificates/renew", { body: { name } });
   return (
     <Warning title={`${t.validity.FAILING}: ${name}`}>
-      <Text size="sm">{lastError}</Text>
+      <Text size="sm">
+        <Prose>{lastError}</Prose>
+      </Text>
       {may("RenewCertificate") && (
         <Button
           mt="xs"

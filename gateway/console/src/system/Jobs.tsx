@@ -12,6 +12,7 @@ import { DataTable } from "../ui/DataTable";
 import { Dialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { act } from "../ui/notices";
+import { Prose } from "../ui/Prose";
 import { common } from "../ui/texts";
 import { address, useParameter } from "../ui/useParameter";
 import { Facts, State, Time, type Tone } from "../ui/values";
@@ -68,8 +69,8 @@ export function Jobs() {
                 <Anchor component={Link} to={{ search: address("", { job: job.name }) }}>
                   {job.name}
                 </Anchor>
-                <Text size="xs" c="dimmed" truncate title={job.description}>
-                  {job.state === "FAILING" ? job.lastError : job.description}
+                <Text size="xs" c="dimmed" className="wraps" pb={4} style={{ whiteSpace: "normal" }}>
+                  <Prose>{job.state === "FAILING" ? job.lastError : job.description}</Prose>
                 </Text>
               </>
             ),
@@ -85,11 +86,13 @@ export function Jobs() {
   );
 }
 
+const amountOf = ({ done, total, unit }: Job) => `${count(done)} / ${count(total)} ${unit}`;
+
 function JobProgress({ job }: { job: Job }) {
   if (job.total === 0) return job.done > 0 ? `${count(job.done)} ${job.unit}` : "–";
   const share = Math.min(job.done / job.total, 1);
   return (
-    <Group gap="xs" wrap="nowrap" title={`${count(job.done)} / ${count(job.total)} ${job.unit}`}>
+    <Group gap="xs" wrap="nowrap" title={amountOf(job)}>
       <Progress value={100 * share} w={60} aria-label={t.progress} />
       {percent(share)}
       {job.expectedEnd && <Time at={job.expectedEnd} />}
@@ -123,15 +126,16 @@ function JobDetails({ job, onClose }: { job: Job; onClose: () => void }) {
   return (
     <Dialog title={job.name} size="lg" onClose={onClose}>
       <Text size="sm">
-        {job.description} {!job.pausable && t.notPausable}
+        <Prose>{job.description}</Prose> {!job.pausable && t.notPausable}
       </Text>
       <Facts
         facts={[
           [t.state, <JobState key="state" of={job} />],
           [t.progress, <JobProgress key="progress" job={job} />],
+          job.total > 0 && [t.done, amountOf(job)],
           [t.lastRun, <Time key="run" at={job.lastRun} />],
           inCluster && [t.owners, job.owners.join(", ") || "–"],
-          job.lastError !== "" && [t.lastError, job.lastError],
+          job.lastError !== "" && [t.lastError, <Prose key="text">{job.lastError}</Prose>],
           job.lastError !== "" && [t.lastErrorTime, <Time key="error" at={job.lastErrorTime} />],
         ]}
       />

@@ -2,18 +2,19 @@ import { Alert, Button, Stack, Text } from "@mantine/core";
 import { type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { useSession } from "../session/useSession";
-import { sentenceColumn, textColumn } from "../ui/columns";
-import { useDialog, useRequestedAction } from "../ui/Dialog";
+import { sentenceColumn } from "../ui/columns";
+import { useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
+import { Prose } from "../ui/Prose";
 import { common } from "../ui/texts";
 import { State } from "../ui/values";
-import { isFixed, isPattern, SettingsDialog, subjectOf } from "./SettingsDialog";
+import { isFixed, isPattern, obstacleOf, SettingsDialog, subjectOf } from "./SettingsDialog";
 import { t } from "./texts";
+import { useSectionTask } from "./useSectionTask";
 
-function stateOf({ fixedOn, closedOn, fields }: Schema["ConfigSection"]): string {
-  if (fixedOn.length > 0) return t.fixedOn(fixedOn.join(", "));
-  if (closedOn.length > 0) return t.closedOn(closedOn.join(", "));
-  return fields.some(({ stored }) => stored) ? t.configured : t.sources.DEFAULT;
+function stateOf(section: Schema["ConfigSection"]): string {
+  if (isFixed(section)) return obstacleOf(section);
+  return section.fields.some(({ stored }) => stored) ? t.configured : t.sources.DEFAULT;
 }
 
 const STATE = sentenceColumn(t.state, stateOf, {
@@ -39,8 +40,8 @@ export function Settings() {
   const silent = [...new Set(config.data?.silent.map(({ host }) => host))];
   const edit = (section: Schema["ConfigSection"]) =>
     open((close) => <SettingsDialog section={section} onClose={close} />);
-  const syslog = sections.data?.items.find(({ name }) => name === "audit.syslog");
-  useRequestedAction("audit-log", () => may("ChangeConfig") && syslog && !isFixed(syslog) && edit(syslog), !!syslog);
+  useSectionTask("audit-log", "audit.syslog", open);
+  useSectionTask("longest-retention", "locks", open);
   const button = (section: Schema["ConfigSection"]) => {
     const label = isPattern(section) ? common.create : common.edit;
     return (
@@ -58,7 +59,9 @@ export function Settings() {
   return (
     <Stack gap="xl">
       {config.data?.problems.map(({ host, problem }) => (
-        <Alert key={`${host} ${problem}`} color="red">{`${host}: ${problem}`}</Alert>
+        <Alert key={`${host} ${problem}`} color="red" className="wraps">
+          {host}: <Prose>{problem}</Prose>
+        </Alert>
       ))}
       <ListSection<Schema["ConfigSection"]>
         title={t.clusterSettings}
@@ -68,7 +71,7 @@ export function Settings() {
         empty={t.noSettingsText}
         columns={[
           sentenceColumn(t.purpose, subjectOf),
-          textColumn(t.section, (row) => row.name, { wideOnly: true }),
+          sentenceColumn(t.section, (row) => row.name, { wideOnly: true }),
           STATE,
           {
             title: common.actions,
@@ -90,10 +93,10 @@ export function Settings() {
         rowKey={({ id }) => String(id)}
         empty={t.noSettingsText}
         columns={[
-          textColumn(t.setting, (row) => row.key),
-          textColumn(t.value, (row) => row.value),
-          textColumn(t.source, (item) => sourceOf(item)),
-          textColumn(t.hosts, ({ hosts }) => hosts.join(", "), { wideOnly: true }),
+          sentenceColumn(t.setting, (row) => row.key),
+          sentenceColumn(t.value, (row) => row.value),
+          sentenceColumn(t.source, (item) => sourceOf(item)),
+          sentenceColumn(t.hosts, ({ hosts }) => hosts.join(", "), { wideOnly: true }),
         ]}
       >
         {silent.length > 0 && <Alert color="yellow">{t.silentHosts(silent.join(", "))}</Alert>}

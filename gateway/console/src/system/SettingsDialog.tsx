@@ -1,12 +1,16 @@
 import { Checkbox, Textarea, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { admin, answer, type Schema } from "../api/admin";
+import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { NONE, replacing } from "../api/revisions";
+import { durationArgument } from "../language/durations";
+import { DURATION, DurationInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone, showFailure } from "../ui/notices";
+import { Prose } from "../ui/Prose";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
+import { Warning } from "../ui/Warning";
 import { t } from "./texts";
 
 type Field = Schema["ConfigField"];
@@ -25,15 +29,43 @@ export function subjectOf({ name }: Schema["ConfigSection"]): string {
 /** Whether a host's own configuration keeps the cluster from setting the section. */
 export const isFixed = ({ fixedOn, closedOn }: Schema["ConfigSection"]) => fixedOn.length + closedOn.length > 0;
 
+/** The reason why a section {@link isFixed}. */
+export const obstacleOf = ({ fixedOn, closedOn }: Schema["ConfigSection"]) =>
+  fixedOn.length > 0 ? t.fixedOn(fixedOn.join(", ")) : t.closedOn(closedOn.join(", "));
+
+/** A duration is known by its default. The longest retention is the only one without a default. */
+const isDuration = ({ name, defaultValue }: Field) =>
+  name === "longest-retention" || DURATION.read(defaultValue) !== undefined;
+
+/** An empty field returns to the default, and an unchanged length keeps its spelling. */
+function durationFor(field: Field, seconds: number | undefined): string {
+  if (seconds === undefined) return field.defaultValue;
+  return (
+    [present(field), field.defaultValue].find((text) => DURATION.read(text) === seconds) ?? durationArgument(seconds)
+  );
+}
+
 const present = (field: Field) => (field.stored ? field.value : field.defaultValue);
 
 function FieldInput(props: { field: Field; first: boolean; value: string; onChange: (value: string) => void }) {
   const { field, first, value, onChange } = props;
   const texts = {
     label: field.name,
-    description: <span lang="en">{field.meaning}</span>,
+    description: (
+      <span lang="en">
+        <Prose>{field.meaning}</Prose>
+      </span>
+    ),
     "data-autofocus": first || undefined,
   };
+  if (isDuration(field))
+    return (
+      <DurationInput
+        {...texts}
+        value={DURATION.read(value)}
+        onChange={(seconds) => onChange(durationFor(field, seconds))}
+      />
+    );
   switch (field.kind) {
     case "FLAG":
       return (
@@ -70,6 +102,8 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
   const { item, removing } = form.values;
   const [typed, setTyped] = useState<Record<string, string>>({});
   const name = isPattern(section) ? section.name.replace(ANY_ITEM, () => item) : section.name;
+  const exists = useAdmin("get", "/v1/config/sections").data?.items.some((other) => other.name === name);
+  const taken = isPattern(section) && exists;
   const entered = (field: Field) => typed[field.name] ?? present(field);
   const stored = section.fields.filter((field) => field.stored);
   const changed = section.fields.filter((field) => entered(field) !== present(field));
@@ -80,10 +114,12 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
       set: Object.fromEntries(set.map((field) => [`${name}.${field.name}`, entered(field)])),
       unset: unset.map((field) => `${name}.${field.name}`).join(","),
     };
-    const { tests, problems } = await answer(
+    const { tests, problems, silent } = await answer(
       replacing(isPattern(section) ? NONE : undefined, (headers) => admin.POST("/v1/config", { headers, body })),
     );
     if (problems.length > 0) showFailure(new Error(problems.map((one) => `${one.host}: ${one.problem}`).join("; ")));
+    else if (silent.length > 0)
+      showFailure(new Error(t.silentHosts([...new Set(silent.map(({ host }) => host))].join(", "))), t.settingsSaved);
     else showDone([t.settingsSaved, ...tests.map(({ result }) => result)].join(" "));
   };
   return (
@@ -92,7 +128,7 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
       size="lg"
       submit={removing ? common.remove : t.testAndSave}
       destructive={removing}
-      disabled={set.length + unset.length === 0 || (isPattern(section) && !item)}
+      disabled={set.length + unset.length === 0 || (isPattern(section) && !item) || taken}
       onClose={onClose}
       onSubmit={save}
       command={shell(
@@ -103,7 +139,13 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
       )}
     >
       {isPattern(section) && (
-        <TextInput label={common.name} description={t.itemNameHint} {...form.text("item")} data-autofocus />
+        <TextInput
+          label={common.name}
+          description={t.itemNameHint}
+          error={taken && t.itemExists}
+          {...form.text("item")}
+          data-autofocus
+        />
       )}
       {!removing &&
         section.fields.map((field, at) => (
@@ -116,6 +158,7 @@ export function SettingsDialog({ section, onClose }: { section: Schema["ConfigSe
           />
         ))}
       {stored.length > 0 && <Checkbox label={t.removeSection} {...form.flag("removing")} />}
+      {removing && name.startsWith("federation.") && <Warning>{t.endsSignIn}</Warning>}
     </FormDialog>
   );
 }

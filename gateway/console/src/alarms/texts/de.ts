@@ -14,6 +14,7 @@ export const de: typeof en = {
   keyDisabled: "Der Schlüssel ist deaktiviert.",
   lookBefore: "Den Moment davor ansehen",
   rollBack: "Diesen Moment wiederherstellen",
+  instructions: "Anleitung im Handbuch",
   asCommands: "Dasselbe als Befehle",
   showFewer: "Weniger anzeigen",
   metaservers: "Metaserver",

@@ -13,6 +13,7 @@ export const en = {
   keyDisabled: "The key is deactivated.",
   lookBefore: "Look at the moment before",
   rollBack: "Restore that moment",
+  instructions: "Instructions in the manual",
   asCommands: "The same as commands",
   showFewer: "Show fewer",
   metaservers: "metaservers",

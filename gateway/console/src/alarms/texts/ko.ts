@@ -14,6 +14,7 @@ export const ko: typeof en = {
   keyDisabled: "키가 비활성화되었습니다.",
   lookBefore: "직전 시점 보기",
   rollBack: "그 시점으로 복원",
+  instructions: "설명서의 안내",
   asCommands: "명령으로 보기",
   showFewer: "간단히 보기",
   metaservers: "메타서버",

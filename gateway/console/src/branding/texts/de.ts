@@ -8,7 +8,8 @@ export const de: typeof en = {
     "Die Personen des Mandanten sehen diesen Namen, dieses Logo und diese Farbe. Auch die Empfänger seiner Links und die Besucher seiner Hostnamen sehen sie.",
   hosts: "Hostnamen",
   editHosts: "Hostnamen bearbeiten",
-  hostsHint: "Ein Name pro Zeile. Geben Sie dem Mandanten nur Namen, die ihm gehören, und nie Ihre eigenen.",
+  hostsHint:
+    "Trennen Sie die Namen durch Kommas. Geben Sie dem Mandanten nur Namen, die ihm gehören, und nie Ihre eigenen.",
   noHosts: "Keine. Der Anbieter weist sie zu.",
   editBranding: "Erscheinungsbild bearbeiten",
   productName: "Produktname",

@@ -6,7 +6,7 @@ export const en = {
     "The tenant's people see this name, logo and colour. So do the recipients of its links and the visitors of its host names.",
   hosts: "Host names",
   editHosts: "Edit the host names",
-  hostsHint: "One name on each line. Give the tenant only names that belong to it, and never your own.",
+  hostsHint: "Separate the names by commas. Give the tenant only names that belong to it, and never your own.",
   noHosts: "None. The provider assigns them.",
   editBranding: "Edit the branding",
   productName: "Product name",

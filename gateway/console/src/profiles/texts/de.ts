@@ -25,6 +25,7 @@ export const de: typeof en = {
   settings: "Einstellungen",
   value: "Wert",
   valueAndOrigin: "Wert und Herkunft",
+  outOfRange: (range: string) => `Erlaubte Werte: ${range}.`,
   emptyValue: "leer",
   defaultIs: (value) => `Standard: ${value}.`,
   enforced: "Bindend",

@@ -23,6 +23,7 @@ export const en = {
   settings: "Settings",
   value: "Value",
   valueAndOrigin: "Value and origin",
+  outOfRange: (range: string) => `The allowed values are ${range}.`,
   emptyValue: "empty",
   defaultIs: (value: string) => `Default: ${value}.`,
   enforced: "Enforced",

@@ -24,6 +24,7 @@ export const ko: typeof en = {
   settings: "설정",
   value: "값",
   valueAndOrigin: "값 및 출처",
+  outOfRange: (range: string) => `허용되는 값: ${range}.`,
   emptyValue: "비어 있음",
   defaultIs: (value) => `기본값: ${value}.`,
   enforced: "강제",

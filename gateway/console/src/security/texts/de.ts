@@ -78,8 +78,8 @@ export const de: typeof en = {
     secondFactor:
       "Ohne Code erlauben Schlüssel und Passwort eines Betreibers nur das Lesen, auch in Sicherungsprogrammen. Melden Sie sich zuerst selbst mit einem Code an.",
     approvals: "Eine geschützte Änderung braucht zwei Betreiber oder die Wartezeit ohne Ablehnung.",
-    waitingTime:
-      "Zum Beispiel 12h oder 3d, höchstens 30d. Bei „never“ müssen drei Benutzer Betreiber mit allen Rechten sein.",
+    waitingTime: "Zum Beispiel 12 Stunden oder 3 Tage, höchstens 30 Tage.",
+    never: "Dann müssen drei Benutzer volle Operatoren sein.",
     alarms: "Jede geschützte Änderung löst einen Alarm aus. Die beiden anderen Vorkehrungen schließen das ein.",
   },
   noWaitingTime: "Eine Freigabe ist immer nötig",
@@ -131,17 +131,21 @@ export const de: typeof en = {
   hardening: "Härtung",
   target: {
     title: "Backup-Ziele",
-    columns: [
-      "Bucket",
-      "Programm",
-      "Wiederherstellungsfenster",
-      "Kontingent",
-      "Längste Sperre",
-      "Letzter Upload",
-      "Zustand",
-    ],
+    columns: {
+      bucket: "Bucket",
+      program: "Programm",
+      window: "Wiederherstellungsfenster",
+      quota: "Kontingent",
+      lock: "Längste Sperre",
+      upload: "Letzter Upload",
+      state: "Zustand",
+    },
     none: "Ohne",
     fit: "In Ordnung",
+    bound: "Grenzen setzen",
+    boundText:
+      "Die Buckets aller Backup-Schlüssel werden zu Backup-Zielen. Jetzige und künftige Ziele erhalten ein Kontingent und eine längste Sperre, sofern sie keine haben.",
+    remedies: "Abhilfen zeigen",
     unfit: "Nicht in Ordnung",
     uploaded: (days: number | null): string =>
       days === null ? "Keiner in 70 Tagen" : days === 0 ? "Innerhalb eines Tages" : `vor ${days} T.`,
@@ -167,6 +171,7 @@ export const de: typeof en = {
     "second-factor": "Ein zweiter Faktor für Betreiber",
     "factor-policies": "Richtlinien, die einen zweiten Faktor verlangen",
     approvals: "Freigabe zerstörender Änderungen",
+    tls: "TLS",
     "rescue-key": "Kein Rettungsschlüssel",
     "trusted-networks": "Verschlüsselung zwischen den Hosts",
     pair: "Der zweite Standort",

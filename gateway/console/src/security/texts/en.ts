@@ -76,7 +76,8 @@ export const en = {
     secondFactor:
       "Without a code, an operator's key or password can only read, also in backup programs. First sign in with a code yourself.",
     approvals: "A protected change needs two operators, or the waiting time without a veto.",
-    waitingTime: "For example 12h or 3d, up to 30d. With “never”, three users must be full operators.",
+    waitingTime: "For example 12 hours or 3 days, up to 30 days.",
+    never: "Three users must then be full operators.",
     alarms: "Every protected change raises an alarm. The other two safeguards include this.",
   },
   noWaitingTime: "An approval is always needed",
@@ -127,9 +128,21 @@ export const en = {
   hardening: "Hardening",
   target: {
     title: "Backup targets",
-    columns: ["Bucket", "Program", "Recovery window", "Quota", "Longest lock", "Last upload", "State"],
+    columns: {
+      bucket: "Bucket",
+      program: "Program",
+      window: "Recovery window",
+      quota: "Quota",
+      lock: "Longest lock",
+      upload: "Last upload",
+      state: "State",
+    },
     none: "None",
     fit: "Fit",
+    bound: "Set the bounds",
+    boundText:
+      "The buckets of all backup keys become backup targets. Present and future targets get a quota and a longest lock, if they have none.",
+    remedies: "Show the remedies",
     unfit: "Not fit",
     uploaded: (days: number | null): string =>
       days === null ? "None in 70 days" : days === 0 ? "Within a day" : `${days} d ago`,
@@ -155,6 +168,7 @@ export const en = {
     "second-factor": "A second factor for operators",
     "factor-policies": "Policies that demand a second factor",
     approvals: "Approval of destructive acts",
+    tls: "TLS",
     "rescue-key": "No rescue key",
     "trusted-networks": "Encryption between the hosts",
     pair: "The other site of the pair",

@@ -18,6 +18,8 @@ export const de: typeof en = {
   change: "Ändern",
   resetLevels: "Alle zurücksetzen",
   levelsReset: "Die konfigurierten Level gelten wieder.",
+  notOnAll: (nodes: string) =>
+    `Diese Knoten haben die Änderung nicht bestätigt: ${nodes}. Wiederholen Sie sie, sobald sie antworten.`,
   logger: "Logger",
   level: "Level",
   until: "Bis",

@@ -16,6 +16,7 @@ export const en = {
   change: "Change",
   resetLevels: "Reset all",
   levelsReset: "The configured levels apply again.",
+  notOnAll: (nodes: string) => `These nodes have not confirmed the change: ${nodes}. Repeat it when they answer.`,
   logger: "Logger",
   level: "Level",
   until: "Until",

@@ -18,6 +18,7 @@ export const ko: typeof en = {
   change: "변경",
   resetLevels: "모두 초기화",
   levelsReset: "설정된 수준이 다시 적용됩니다.",
+  notOnAll: (nodes: string) => `다음 노드가 변경을 확인하지 않았습니다: ${nodes}. 노드가 응답하면 다시 시도하세요.`,
   logger: "로거",
   level: "수준",
   until: "종료 시각",

@@ -53,6 +53,7 @@ export const de: typeof en = {
     "Hintergrundjobs. Ein ruhender Job meldet sich alle zehn Minuten und kann seit der letzten Meldung gelaufen sein.",
   noJobs: "Keine Jobs",
   progress: "Fortschritt",
+  done: "Erledigt",
   lateBy: (time) => `${time} im Verzug`,
   lastRun: "Letzter Lauf",
   lastError: "Letzter Fehler",
@@ -132,6 +133,9 @@ export const de: typeof en = {
   testAndSave: "Testen und speichern",
   settingsSaved: "Die Einstellungen sind gespeichert.",
   itemNameHint: "Kleinbuchstaben, Ziffern und Bindestriche. Benutzer sind an diesen Namen gebunden.",
+  itemExists: "Dieser Name ist vergeben. Wählen Sie einen anderen, oder bearbeiten Sie den vorhandenen Eintrag.",
+  endsSignIn:
+    "Danach kann sich niemand mehr auf diesem Weg anmelden. Wenn Sie ihn nutzen, sorgen Sie zuerst für einen anderen Zugang.",
   removeSection: "Alle gespeicherten Werte dieses Abschnitts entfernen",
   fixedOn: (hosts) => `Festgelegt durch die Konfiguration von ${hosts}`,
   closedOn: (hosts) => `Erfordert cluster-settings: true auf ${hosts}`,

@@ -49,6 +49,7 @@ export const ko: typeof en = {
   jobsText: "백그라운드 작업입니다. 대기 중인 작업은 10분마다 보고하므로 마지막 보고 이후에 실행되었을 수 있습니다.",
   noJobs: "작업이 없습니다",
   progress: "진행률",
+  done: "완료",
   lateBy: (time) => `${time} 지연`,
   lastRun: "마지막 실행",
   lastError: "마지막 오류",
@@ -127,6 +128,9 @@ export const ko: typeof en = {
   testAndSave: "테스트 후 저장",
   settingsSaved: "설정을 저장했습니다.",
   itemNameHint: "소문자, 숫자, 하이픈을 사용합니다. 사용자는 이 이름에 연결됩니다.",
+  itemExists: "이미 사용 중인 이름입니다. 다른 이름을 선택하거나 기존 항목을 편집하세요.",
+  endsSignIn:
+    "이후에는 아무도 이 방법으로 로그인할 수 없습니다. 이 방법을 사용 중이라면 먼저 다른 로그인 방법을 마련하세요.",
   removeSection: "이 섹션에 저장된 모든 값 제거",
   fixedOn: (hosts) => `${hosts}의 구성으로 고정됨`,
   closedOn: (hosts) => `${hosts}에 cluster-settings: true 필요`,

@@ -86,7 +86,7 @@ final class BrandingIT {
             saveWithLogo(operator, LOGO.formatted(""));
             assertThat(operator.button("Restore the default")).isVisible();
             operator.button("Edit the host names").click();
-            operator.field("Host names").fill("console.mall.localhost\nfiles.mall.localhost");
+            operator.field("Host names").fill("console.mall.localhost files.mall.localhost");
             operator.button("Save").click();
             assertThat(operator.text("console.mall.localhost, files.mall.localhost"))
                     .isVisible();

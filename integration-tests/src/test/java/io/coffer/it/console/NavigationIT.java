@@ -35,6 +35,52 @@ final class NavigationIT {
     private static final String RELEASED =
             "/buckets /keys /usage /inventories /events /people /tenants /quotas /rate-limits /profiles /audit /overview /hardware /protection /tiers /replication /requests /pair /backups /system";
 
+    /** An address, and words that find it in English, German and Korean. */
+    private static final String WORDS = """
+            /overview | alarm, health | Alarm | 알람, 경보
+            /buckets | upload a file, download | Datei löschen, loschen | 파일 업로드
+            /buckets?do=create | add a bucket | einen Bucket anlegen | 버킷 생성
+            /buckets?do=restore | roll-back | zurucksetzen | 롤백
+            /domains | cname | Domane | 도메인
+            /events | webhook | Benachrichtigung | 웹훅
+            /inventories | inventory | Bestand | 보고서
+            /keys | rotate my key | Schlussel | 자격 증명
+            /encryption-keys | kms | Verschlüsselung | 암호화
+            /usage | traffic | Verbrauch | 트래픽
+            /usage/statements | invoice | Rechnung | 청구서
+            /usage/prices | price list | Preisliste | 요금
+            /quotas | quota | Kontingent | 쿼터
+            /rate-limits | throttle | drosseln | 대역폭
+            /tenants?do=create | new customer | neuer Kunde | 고객 추가
+            /people | reset password | Passwort zurücksetzen | 비밀번호 재설정
+            /people/groups | members | Mitglieder | 구성원
+            /people/roles | assume role | Rolle | 역할
+            /people/policies | permissions | Rechte | 권한
+            /people/accounts | suspend account | Konto | 계정 정지
+            /people/check | why denied | warum verweigert | 거부 이유
+            /security | two factor, twofactor, veto | Zwei-Faktor | 2단계 인증
+            /audit | sign-in, signin | Anmeldungen | 로그인 기록
+            /requests | slow | langsam | 느린
+            /top | busiest | Last | 부하
+            /system/jobs | pause job | Job anhalten | 일시 중지
+            /hardware | end maintenance, end the maintenance, drain | Wartung beenden | 유지보수 종료
+            /protection | erasure coding | Redundanz | 이레이저
+            /verification | scrub | Prufsumme | 무결성
+            /tiers | glacier | Archiv | 아카이브
+            /replication | mirror | spiegeln | 미러
+            /pair | fail-over | Ausfall | 장애 조치
+            /backups | back up now, backup now | jetzt sichern | 지금 백업
+            /system/settings | ldap, single sign-on | Anmeldung | 구성
+            /profiles | switches | Schalter | 스위치
+            /system/certificates | renew certificate | Zertifikat erneuern | 인증서 갱신
+            /system/monitoring | alarm, test message, support bundle | Testnachricht | 테스트 메시지
+            /system/monitoring?do=webhook | webhook, web-hook, alarm | Webhook | 웹훅
+            /system/monitoring?do=email | e-mail, email, e mail | E-Mail, Email | 이메일
+            /system/monitoring?do=log-level | log level, log-level, debug | Loglevel, Log Level andern | 로그 레벨
+            /system/branding | logo | Farbe | 로고
+            /system/upgrade | update | aktualisieren | 업데이트
+            """;
+
     @ParameterizedTest
     @ValueSource(strings = {"FULL", "READ_ONLY", "TENANT_ADMIN", "NONE"})
     void everyOfferedPageOpensWithoutARefusalAndLinksToTheManual(String role, Store root) {
@@ -144,6 +190,10 @@ final class NavigationIT {
                 {"set quota", "Set a quota", "quota"},
                 {"schedule backup", "Schedule metadata backups", "Backup location"},
                 {"default window", "Set the default recovery window", "s3.recovery-window-days"},
+                {"webhook alarms", "Send alarms to a webhook", "Alarms by webhook"},
+                {"e-mail", "Send alarms by e-mail", "Alarms by e-mail"},
+                {"log level", "Change a log level", "Logger"},
+                {"longest retention", "Set the longest retention", "longest-retention"},
                 {"syslog audit", "Send the audit log to syslog", "audit.syslog"}
             }) {
                 jump(console, task[0], task[1]);
@@ -151,6 +201,7 @@ final class NavigationIT {
                         .containsText(task[2]);
                 console.assertAccessible();
                 console.button("Close").click();
+                console.page().waitForFunction("!document.querySelector('[role=dialog]') && document.activeElement !== document.body");
             }
             jump(console, "harden", "Harden the store");
             assertThat(console.find(AriaRole.HEADING, "Hardening")).isInViewport();
@@ -162,6 +213,27 @@ final class NavigationIT {
                     .fill(bucket);
             console.link(bucket).click();
             assertThat(console.find(AriaRole.REGION, "Recovery window")).isVisible();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "de", "ko"})
+    void thePaletteKnowsTheOrdinaryWords(String language, Store root) {
+        try (Console console = CHROMIUM.open(root.adminEndpoint(), options -> options.setLocale(language))
+                .signIn(root.accessKey(), root.secretKey())
+                .go("/keys")) {
+            Page page = console.page();
+            page.locator(".navigation a").first().waitFor();
+            page.keyboard().press("Control+k");
+            for (String line : WORDS.lines().toList()) {
+                String[] cells = line.split(" *\\| *", -1);
+                for (String words : cells[1 + List.of("en", "de", "ko").indexOf(language)].split(", ", -1)) {
+                    page.getByRole(AriaRole.COMBOBOX).fill(words);
+                    assertThat(page.locator("[role=option][value='%s']".formatted(cells[0])).count())
+                            .as("%s for '%s'", cells[0], words)
+                            .isOne();
+                }
+            }
         }
     }
 
