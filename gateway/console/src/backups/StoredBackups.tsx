@@ -25,13 +25,14 @@ const pauseAfter = (list?: Schema["StoredBackups"]) => (list?.reading || isVerif
 const verify = (backup: string) =>
   act(() => admin.POST("/v1/backups/{backup}/verify", { params: { path: { backup } } }));
 
-export function StoredBackups({ schedule }: { schedule: Schema["ListedSchedule"] }) {
+export function StoredBackups({ schedule }: { schedule?: Schema["ListedSchedule"] }) {
   const { may } = useSession();
   const query = useAdmin("get", "/v1/backups", {}, { refetchInterval: ({ state }) => pauseAfter(state.data) });
   const data = query.data?.reading && query.data.items.length === 0 ? undefined : query.data;
-  const key = schedule.encrypted ? ["--key-file", "/etc/coffer/backup.key"] : "--unencrypted";
+  const location = schedule?.location ?? data?.location ?? "";
+  const key = schedule?.encrypted === false ? "--unencrypted" : ["--key-file", "/etc/coffer/backup.key"];
   const command = (verb: string) =>
-    shell("coffer admin backup", verb, schedule.location, isBucket(schedule) && ["--endpoint", "URL"], key);
+    shell("coffer admin backup", verb, location || "LOCATION", isBucket({ location }) && ["--endpoint", "URL"], key);
   const button = ({ id }: { id: string }) =>
     may("VerifyBackup") && (
       <Button
@@ -47,19 +48,20 @@ export function StoredBackups({ schedule }: { schedule: Schema["ListedSchedule"]
   return (
     <ListSection<Schema["StoredBackup"]>
       title={t.stored}
-      description={t.storedText}
+      description={location ? `${location}: ${t.storedText}` : t.storedText}
       rows={rowsOf({ ...query, data }, ({ items }) => items)}
       rowKey={({ id }) => id}
-      empty={data?.problem ? t.unreadable : t.noBackup}
+      empty={data?.problem ? (schedule ? t.unreadable : t.secretsForgotten) : t.noBackup}
       columns={[
         timeColumn(t.begun, (row) => row.time, { width: undefined, wideOnly: false }),
         textColumn(t.id, (row) => row.id, { wideOnly: true }),
         bytesColumn(t.size, (row) => row.bytes || null, { wideOnly: true }),
+        timeColumn(t.lastVerified, (row) => row.lastVerified),
         stateColumn(t.state, ({ state }) => [TONES[state], t.states[state]]),
         { title: common.actions, header: null, width: 80, alignRight: true, cell: button },
       ]}
     >
-      <AsCommand command={["list", "verify"].map(command)} />
+      {(schedule || data?.problem) && <AsCommand command={["list", "verify"].map(command)} />}
       {data?.problem && <Warning>{sentence(data.problem)}</Warning>}
       {data?.items.map(({ id, problem }) => problem && <Warning key={id}>{sentence(problem)}</Warning>)}
     </ListSection>

@@ -1,8 +1,9 @@
-import { Checkbox, SimpleGrid, Text, TextInput } from "@mantine/core";
+import { Checkbox, SimpleGrid, Text } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
 import { type Condition, NONE, revised } from "../api/revisions";
-import { CountInput } from "../ui/amountInputs";
+import { durationArgument, parseDuration } from "../language/durations";
+import { CountInput, DurationInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
@@ -44,8 +45,10 @@ export function BackUp({ initial, onClose }: Props) {
 
 export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?: Schema["ListedSchedule"] }) {
   const [target, setTarget] = useState({ ...NO_TARGET, ...initial });
-  const form = useForm({ every: schedule?.every ?? "1h", last: schedule?.last ?? 24, days: schedule?.days ?? 30 });
-  const { every, last, days } = form.values;
+  const [seconds, setSeconds] = useState<number | undefined>(parseDuration(schedule?.every ?? "1h", "en"));
+  const form = useForm({ last: schedule?.last ?? 24, days: schedule?.days ?? 30 });
+  const { last, days } = form.values;
+  const every = seconds === undefined ? "" : durationArgument(seconds);
   // A schedule that cannot work fails here, and leaves the former one as it is.
   const save = async (headers: Condition) => {
     const body = { ...orderOf(target), every, last, days };
@@ -74,7 +77,7 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
     >
       <TargetFields value={target} onChange={setTarget} />
       <SimpleGrid cols={{ base: 1, xs: 3 }}>
-        <TextInput label={t.interval} description={t.intervalHint} required {...form.text("every")} />
+        <DurationInput label={t.interval} description={t.intervalHint} required value={seconds} onChange={setSeconds} />
         <CountInput
           label={t.keepLast}
           description={t.keepLastHint}

@@ -36,7 +36,9 @@ export default function Backups() {
   });
   const status = useAdmin("get", "/v1/status", {}, { refetchInterval: REFRESH_MILLIS }).data;
   const current = schedule.data ?? undefined;
-  const location = current?.location ?? last.data?.location ?? "";
+  // The form has shown why it refused an attempt, which says nothing about the backups.
+  const attempt = last.data?.refused ? undefined : last.data;
+  const location = current?.location ?? attempt?.location ?? "";
   const initial = { location, node: current?.node ?? "", encrypted: current?.encrypted ?? true };
   const backUp = (start = {}) => open((close) => <BackUp initial={start} onClose={close} />);
   const edit = () => open((close) => <EditSchedule initial={initial} schedule={current} onClose={close} />);
@@ -76,9 +78,11 @@ export default function Backups() {
       <SimpleGrid cols={{ base: 1, md: 2 }}>
         <Section title={t.lastBackup}>
           <Loaded query={last} height={180}>
-            {(backup) =>
-              backup ? (
-                <LastBackup backup={backup} lastGood={status?.lastBackup} />
+            {() =>
+              attempt ? (
+                <LastBackup backup={attempt} lastGood={status?.lastBackup} />
+              ) : status?.lastBackup ? (
+                <Facts facts={[[t.lastGood, <Time key="good" at={status.lastBackup} />]]} />
               ) : (
                 <Empty icon={Archive} title={t.noBackup} text={onDisks ? t.noOutsideBackupText : t.noBackupText} />
               )
@@ -103,7 +107,7 @@ export default function Backups() {
           </Loaded>
         </Section>
       </SimpleGrid>
-      {current && <StoredBackups schedule={current} />}
+      {(current || (last.data && status?.lastBackup)) && <StoredBackups schedule={current} />}
       {dialog}
     </Page>
   );

@@ -4,6 +4,7 @@ import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { exactTime } from "../language/format";
 import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
+import { NamesInput } from "../ui/nameInputs";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
 import { State } from "../ui/values";
@@ -60,7 +61,7 @@ export function AddHost({ nodes, onClose }: { nodes: Node[]; onClose: () => void
         </>
       )}
       {role === "dataserver" && (
-        <TextInput label={t.disks} description={t.disksHint} required {...form.text("disks")} />
+        <NamesInput label={t.disks} description={t.disksHint} required {...form.value("disks")} />
       )}
     </FormDialog>
   );

@@ -66,7 +66,8 @@ function Actions({ host, open }: PanelProps) {
           name={host.name}
           until={host.maintenanceUntil}
           maintain={(body) => admin.POST("/v1/hosts/{host}/maintain", { params: { path }, body })}
-          resume={() => admin.POST("/v1/hosts/{host}/resume", { params: { path } })}
+          storing={path.host}
+          resume={async () => (await answer(admin.POST("/v1/hosts/{host}/resume", { params: { path } }))).state}
           open={open}
         />
       )}

@@ -9,6 +9,7 @@ import { shell } from "../ui/Command";
 import { bytesColumn, numberColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
+import { KeyInput } from "../ui/nameInputs";
 import { Section } from "../ui/Page";
 import { useParameter } from "../ui/useParameter";
 import { CutButtons } from "./AutomaticCuts";
@@ -102,13 +103,7 @@ function SplitBucket({ bucket, onClose }: { bucket: string; onClose: () => void 
       onSubmit={() => admin.POST("/v1/buckets/{bucket}/split", { params: { path: { bucket } }, body: { key } })}
     >
       <Text size="sm">{t.splitText}</Text>
-      <TextInput
-        label={t.cutKey}
-        required
-        data-autofocus
-        value={key}
-        onChange={(event) => setKey(event.target.value)}
-      />
+      <KeyInput bucket={bucket} label={t.cutKey} required data-autofocus value={key} onChange={setKey} />
     </FormDialog>
   );
 }

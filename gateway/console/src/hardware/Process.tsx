@@ -1,6 +1,6 @@
 import { Code, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import { admin, useAdmin } from "../api/admin";
+import { admin, answer, useAdmin } from "../api/admin";
 import { count } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
@@ -19,6 +19,12 @@ type Props = PanelProps & { node: Node };
 
 const pathOf = (node: Node) => ({ params: { path: { node: node.nodeId } } });
 const membersOn = (node: Node) => sum(node.disks, (disk) => disk.volumes);
+
+async function resume(node: Node) {
+  await admin.POST("/v1/nodes/{node}/resume", pathOf(node));
+  const { nodes } = await answer(admin.GET("/v1/hosts/{host}", { params: { path: { host: node.nodeId } } }));
+  return nodes.find(({ nodeId }) => nodeId === node.nodeId)?.state;
+}
 
 /** A node in the panel of its host. It is folded, because most tasks concern the whole host. */
 export function Process({ unfolded, ...props }: Props & { unfolded: boolean }) {
@@ -51,7 +57,8 @@ export function Process({ unfolded, ...props }: Props & { unfolded: boolean }) {
               name={node.label}
               until={node.maintenanceUntil}
               maintain={(body) => admin.POST("/v1/nodes/{node}/maintain", { ...pathOf(node), body })}
-              resume={() => admin.POST("/v1/nodes/{node}/resume", pathOf(node))}
+              storing={node.role === "dataserver" ? node.nodeId : undefined}
+              resume={() => resume(node)}
               open={props.open}
             />
           )}

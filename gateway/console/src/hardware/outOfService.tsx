@@ -1,15 +1,18 @@
-import { Alert, Checkbox, Text, TextInput } from "@mantine/core";
+import { Alert, Checkbox, Text } from "@mantine/core";
 import { CircleCheck } from "lucide-react";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
+import { useAdmin } from "../api/admin";
 import { isRefusal } from "../api/http";
+import { durationArgument } from "../language/durations";
 import { bytes, count, exactTime, sentence } from "../language/format";
+import { DurationInput } from "../ui/amountInputs";
 import { AsCommand, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { act, showDone } from "../ui/notices";
 import { Prose } from "../ui/Prose";
 import { useForm } from "../ui/useForm";
 import { Warning } from "../ui/Warning";
-import { type Disk, sum } from "./inventory";
+import { type Disk, LIVE, sum } from "./inventory";
 import type { PanelProps } from "./Panel";
 import { Action } from "./parts";
 import { t } from "./texts";
@@ -102,9 +105,15 @@ interface MaintenanceProps extends Pick<PanelProps, "open"> {
   name: string;
   /** Empty if it is not in maintenance. */
   until: string;
+  /** The id of a node of the host, if its disks stop too. */
+  storing?: string;
   maintain: (body: { duration: string; force: boolean }) => Promise<unknown>;
-  resume: () => Promise<unknown>;
+  /** Returns the state that it is in afterwards. */
+  resume: () => Promise<string | undefined>;
 }
+
+const resumed = (name: string) => (state?: string) =>
+  state === "UP" ? t.resumed(name) : state === "PARTLY_DOWN" ? t.resumedPartlyDown(name) : t.resumedDown(name);
 
 /** One button begins and ends the maintenance, so that it keeps the focus. */
 export function Maintenance(props: MaintenanceProps) {
@@ -116,7 +125,7 @@ export function Maintenance(props: MaintenanceProps) {
   return (
     <>
       {until ? (
-        <Action label={t.resume} needs={`Resume${noun}`} onClick={() => act(resume, t.undrained(name))}>
+        <Action label={t.resume} needs={`Resume${noun}`} onClick={() => act(resume, resumed(name))}>
           {t.maintainedUntil(exactTime(until))}
           <AsCommand command={shell(`coffer admin ${noun.toLowerCase()} resume`, name)} />
         </Action>
@@ -134,20 +143,35 @@ export function Maintenance(props: MaintenanceProps) {
   );
 }
 
-function MaintenanceDialog({ noun, name, until, maintain, onClose }: MaintenanceProps & { onClose: () => void }) {
-  const form = useForm({ duration: "2h", force: false });
-  const { duration, force } = form.values;
+function RiskOfStop({ host }: { host: string }) {
+  const shown = useAdmin("get", "/v1/hosts/{host}", { params: { path: { host } } }, LIVE).data;
+  return shown?.volumesAtRiskWithout ? <Warning>{t.maintainRisk(count(shown.volumesAtRiskWithout))}</Warning> : null;
+}
+
+function MaintenanceDialog(props: MaintenanceProps & { onClose: () => void }) {
+  const { noun, name, until, storing, maintain, onClose } = props;
+  const [seconds, setSeconds] = useState<number | undefined>(2 * 3600);
+  const form = useForm({ force: false });
+  const { force } = form.values;
+  const duration = seconds === undefined ? "" : durationArgument(seconds);
   return (
     <FormDialog
       title={t.maintainTitle(name)}
       submit={until ? t.extendMaintenance : t.maintain}
-      disabled={!duration}
       onClose={onClose}
       command={shell(`coffer admin ${noun.toLowerCase()} maintain`, name, "--for", duration, force && "--force")}
       onSubmit={() => maintain({ duration, force })}
     >
       <Text size="sm">{t.maintainText}</Text>
-      <TextInput label={t.maintainFor} description={t.maintainForHint} data-autofocus {...form.text("duration")} />
+      {storing && <RiskOfStop host={storing} />}
+      <DurationInput
+        label={t.maintainFor}
+        description={t.maintainForHint}
+        required
+        data-autofocus
+        value={seconds}
+        onChange={setSeconds}
+      />
       <Checkbox label={t.maintainForce} {...form.flag("force")} />
     </FormDialog>
   );

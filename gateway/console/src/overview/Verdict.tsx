@@ -35,8 +35,8 @@ function judge(health: Health, recovered: boolean): [tone: keyof typeof ICONS, h
   const exposed = levels.find(isExposed);
   const danger = exposed?.limitedByMetadata ? t.nextStopsStore : t.nextLosesObjects;
   const survival = widest && !exposed ? t.survives[widest.domain](widest.failures) : `${danger}.`;
-  if (has(health, "NO_OPEN_VOLUME", "VOLUMES_AT_RISK", "DISK_FULL", "CLASS_FULL"))
-    return ["bad", t.writesFail, survival];
+  if (health.writesMayFail) return ["bad", t.writesFail, survival];
+  if (has(health, "VOLUMES_AT_RISK") && exposed) return ["bad", danger, t.stillWorks];
   if (causes.some((cause) => cause.severity === "CRITICAL")) return ["bad", t.actNow, survival];
   if (lacksCopies(health))
     return exposed ? ["warning", danger, t.stillWorks] : ["warning", t.redundancyReduced, survival];

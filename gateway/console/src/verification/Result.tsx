@@ -12,13 +12,15 @@ import { t } from "./texts";
 type Run = Schema["VerificationStatus"];
 type Finding = Run["objects"][number];
 
-/** Only a complete run that has skipped nothing is good news. */
+/** Only a complete run that has checked something and skipped nothing is good news. */
 function verdictOf({ state, counts, quick, disks }: Run): [Tone, string] {
   if (counts.lost || counts.inconsistent) return ["bad", t.damaged];
   if (counts.degraded) return ["warning", t.verdicts.DEGRADED];
   if (state === "RUNNING") return ["neutral", t.nothingYet];
   const skipped = counts.tiered || disks.some(({ kind }) => kind === "UNLISTED");
-  return state === "CANCELLED" || skipped ? ["warning", t.incomplete] : ["good", quick ? t.nothingMissing : t.intact];
+  if (state === "CANCELLED" || skipped) return ["warning", t.incomplete];
+  if (!counts.versions && !counts.parts) return ["neutral", t.noObjects];
+  return ["good", quick ? t.nothingMissing : t.intact];
 }
 
 const versionOf = ({ uploadId, versionId, removed }: Finding) =>

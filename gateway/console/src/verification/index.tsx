@@ -1,4 +1,4 @@
-import { Button, Checkbox, TextInput } from "@mantine/core";
+import { Button, Checkbox } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { ScanSearch } from "lucide-react";
 import { admin, answer } from "../api/admin";
@@ -7,6 +7,7 @@ import { shell } from "../ui/Command";
 import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
+import { PlaceInput } from "../ui/nameInputs";
 import { act } from "../ui/notices";
 import { Page } from "../ui/Page";
 import { useForm } from "../ui/useForm";
@@ -45,7 +46,7 @@ function Start({ onClose }: { onClose: () => void }) {
       onSubmit={() => admin.POST("/v1/verification", { body: { bucket, prefix: path.join("/"), quick, readTiers } })}
       command={shell("coffer admin verification start", place, quick && "--quick", readTiers && "--read-tiers")}
     >
-      <TextInput label={t.scope} description={t.scopeHint} data-autofocus {...form.text("place")} />
+      <PlaceInput label={t.scope} description={t.scopeHint} data-autofocus {...form.value("place")} />
       <Checkbox label={t.quick} description={t.quickText} disabled={readTiers} {...form.flag("quick")} />
       <Checkbox label={t.readTiers} description={t.readTiersHint} disabled={quick} {...form.flag("readTiers")} />
     </FormDialog>

@@ -61,19 +61,20 @@ export const de: typeof en = {
   repeatPassphrase: "Passphrase wiederholen",
   passphrasesDiffer: "Die Passphrasen sind verschieden.",
   passphraseHint:
-    "Bewahren Sie die Passphrase außerhalb dieses Speichers auf: Ohne sie ist keine Wiederherstellung möglich. Ein Sicherungsort behält die Passphrase seiner ersten Sicherung.",
+    "Eine neue Passphrase braucht mindestens 12 Zeichen. Bewahren Sie sie außerhalb dieses Speichers auf: Ohne sie ist keine Wiederherstellung möglich. Ein Sicherungsort behält die Passphrase seiner ersten Sicherung.",
   plainHttp: "Diese Verbindung ist unverschlüsselt; andere im Netz können sie mitlesen.",
   unencryptedWarning:
     "Wer eine unverschlüsselte Sicherung lesen kann, hat alle Zugriffsschlüssel und die kleinsten Objekte.",
   takeOver: "Sicherungsort nach einer Wiederherstellung übernehmen",
   takeOverHint: "Der ursprüngliche Speicher darf dort nicht mehr schreiben.",
   backups: "Metadaten-Sicherungen",
-  noScheduleText:
-    "Mit einem Zeitplan erstellt der Speicher selbst Sicherungen und löscht alte. Sie können sie dann hier auflisten und prüfen.",
+  noScheduleText: "Mit einem Zeitplan erstellt der Speicher selbst Sicherungen und löscht alte.",
   stored: "Sicherungen am Sicherungsort",
   storedText:
     "Die Prüfung entpackt eine Sicherung auf dem Server und stellt fest, ob sie sich wiederherstellen lässt. „coffer restore“ stellt sie wieder her.",
   unreadable: "Der Sicherungsort ist nicht lesbar.",
+  secretsForgotten:
+    "Ohne Zeitplan speichert der Speicher die Passphrase und die Schlüssel eines Sicherungsorts nicht. Sichern Sie erneut dorthin, um die Sicherungen aufzulisten und zu prüfen, oder verwenden Sie den Befehl.",
   verify: "Prüfen",
   noOutsideBackupText:
     "Die Sicherung auf den Datenplatten enthält nur den neuesten Stand und geht mit diesen Platten verloren.",

@@ -58,18 +58,19 @@ export const en = {
   repeatPassphrase: "Repeat the passphrase",
   passphrasesDiffer: "The passphrases differ.",
   passphraseHint:
-    "Keep the passphrase outside this store: no restore is possible without it. A backup location keeps the passphrase of its first backup.",
+    "A new passphrase needs at least 12 characters. Keep it outside this store: no restore is possible without it. A backup location keeps the passphrase of its first backup.",
   plainHttp: "This connection is not encrypted, so others on the network can read it.",
   unencryptedWarning: "Anyone who can read an unencrypted backup has all access keys and the smallest objects.",
   takeOver: "Take over the location after a restore",
   takeOverHint: "The original store must no longer write to it.",
   backups: "Metadata backups",
-  noScheduleText:
-    "With a schedule, the store creates backups by itself and deletes old ones. You can then list and verify them here.",
+  noScheduleText: "With a schedule, the store creates backups by itself and deletes old ones.",
   stored: "Backups in the location",
   storedText:
     "Verifying unpacks a backup on the server and checks that it can be restored. “coffer restore” restores one.",
   unreadable: "The backup location cannot be read.",
+  secretsForgotten:
+    "Without a schedule, the store does not save the passphrase and the keys of a location. Back up there again to list and verify its backups, or use the command.",
   verify: "Verify",
   noOutsideBackupText: "The backup on the data disks has only the newest state, and is lost with those disks.",
   onDisks: "Backup on the data disks",

@@ -271,8 +271,15 @@ export const de: typeof en = {
   maintainForce: "Auch fortfahren, wenn Anfragen ohne ihn scheitern würden",
   maintainedUntil: (time) => `Die Wartung endet von selbst: ${time}.`,
   resume: "Wartung beenden",
+  resumed: (name) => `${name} ist wieder in Betrieb.`,
+  resumedDown: (name) =>
+    `Die Wartung ist beendet, aber ${name} läuft nicht. Starten Sie ihn, oder beginnen Sie eine neue Wartung.`,
+  resumedPartlyDown: (name) =>
+    `Die Wartung ist beendet, aber einige Prozesse von ${name} laufen nicht. Starten Sie sie.`,
+  maintainRisk: (volumes) =>
+    `Volumes mit zu wenigen Kopien, solange er aus ist: ${volumes}. Bei einem weiteren Ausfall können dann Daten verloren gehen; der Cluster meldet daher einen kritischen Alarm.`,
   undrain: "Leeren abbrechen",
-  undrained: (name) => `${name} ist wieder in Betrieb.`,
+  undrained: (name) => `Das Leeren von ${name} wurde abgebrochen.`,
   markLost: "Als verloren markieren",
   markLostEffect:
     "Beendet das Warten. Die Daten werden dann neu aufgebaut, sofern die anderen Platten einen Platz dafür haben.",

@@ -262,8 +262,14 @@ export const en = {
   maintainForce: "Proceed even if requests would fail without it",
   maintainedUntil: (time: string) => `The maintenance ends by itself at ${time}.`,
   resume: "End the maintenance",
+  resumed: (name: string) => `${name} is in service again.`,
+  resumedDown: (name: string) =>
+    `The maintenance has ended, but ${name} is down. Start it, or begin another maintenance.`,
+  resumedPartlyDown: (name: string) => `The maintenance has ended, but some processes of ${name} are down. Start them.`,
+  maintainRisk: (volumes: string) =>
+    `Volumes that have too few copies left while it is down: ${volumes}. Another failure may then lose data, so the cluster raises a critical alarm.`,
   undrain: "Cancel the drain",
-  undrained: (name: string) => `${name} is in service again.`,
+  undrained: (name: string) => `The drain of ${name} was cancelled.`,
   markLost: "Mark as lost",
   markLostEffect: "Stops waiting for it. Its data are then rebuilt if the other disks have a place for them.",
   markLostTitle: (name: string) => `Mark ${name} as lost`,

@@ -260,8 +260,14 @@ export const ko: typeof en = {
   maintainForce: "중단으로 요청이 실패하더라도 진행",
   maintainedUntil: (time) => `유지보수는 ${time}에 자동으로 끝납니다.`,
   resume: "유지보수 종료",
+  resumed: (name) => `${name}을(를) 다시 사용합니다.`,
+  resumedDown: (name) => `유지보수는 끝났지만 ${name}이(가) 중단되어 있습니다. 시작하거나 유지보수를 다시 시작하세요.`,
+  resumedPartlyDown: (name) =>
+    `유지보수는 끝났지만 ${name}의 일부 프로세스가 중단되어 있습니다. 해당 프로세스를 시작하세요.`,
+  maintainRisk: (volumes) =>
+    `중단된 동안 복제본이 너무 적게 남는 볼륨: ${volumes}. 이때 장애가 더 발생하면 데이터가 손실될 수 있으므로 클러스터가 심각 경보를 발생시킵니다.`,
   undrain: "비우기 취소",
-  undrained: (name) => `${name}을(를) 다시 사용합니다.`,
+  undrained: (name) => `${name} 비우기를 취소했습니다.`,
   markLost: "손실로 표시",
   markLostEffect: "더 이상 기다리지 않습니다. 다른 디스크에 자리가 있으면 데이터를 재구축합니다.",
   markLostTitle: (name) => `${name}을(를) 손실로 표시`,

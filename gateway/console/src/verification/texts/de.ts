@@ -19,6 +19,7 @@ export const de: typeof en = {
   nothingYet: "Bisher keine Schäden",
   incomplete: "Nicht alles wurde geprüft",
   nothingMissing: "Nichts fehlt",
+  noObjects: "Keine Objekte zu prüfen",
   intact: "Keine Schäden gefunden",
   started: "Gestartet",
   checked: "Geprüft",

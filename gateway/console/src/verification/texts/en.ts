@@ -17,6 +17,7 @@ export const en = {
   nothingYet: "No damage so far",
   incomplete: "Not everything was checked",
   nothingMissing: "Nothing is missing",
+  noObjects: "No objects to check",
   intact: "No damage found",
   started: "Started",
   checked: "Checked",

@@ -19,6 +19,7 @@ export const ko: typeof en = {
   nothingYet: "지금까지 손상 없음",
   incomplete: "일부는 검사하지 않음",
   nothingMissing: "누락 없음",
+  noObjects: "검사할 객체 없음",
   intact: "손상 없음",
   started: "시작 시각",
   checked: "검사함",

@@ -20,6 +20,12 @@ public final class BackupKey {
     /** Backups hold secrets: whoever can read such a repository has them. */
     public static final BackupKey NONE = new BackupKey(List.of());
 
+    private static final int MIN_CHARACTERS = 12;
+
+    /** The objection to a {@linkplain #isShort short} passphrase. */
+    public static final String TOO_SHORT =
+            "a new passphrase needs at least " + MIN_CHARACTERS + " characters: choose a longer one";
+
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String EMPTY_FILE = "the key file is empty: write a passphrase into it";
 
@@ -113,6 +119,15 @@ public final class BackupKey {
             }
         }
         return content;
+    }
+
+    /** Whether it is too easy to guess for a new location. It still opens an existing one. */
+    public boolean isShort() {
+        return !isNone()
+                && new String(secrets.getFirst(), StandardCharsets.UTF_8)
+                                .codePoints()
+                                .count()
+                        < MIN_CHARACTERS;
     }
 
     public boolean isNone() {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -30,6 +31,11 @@ public final class BackupRepository {
         this.owner = owner;
         this.environment = environment;
         this.writable = writable;
+    }
+
+    /** Whether a location has been opened for backups before, which fixes its passphrase. */
+    public static boolean exists(BackupTarget target) throws IOException {
+        return RepositoryHeader.read(target).isPresent();
     }
 
     /**
@@ -209,6 +215,22 @@ public final class BackupRepository {
         return Set.copyOf(marked);
     }
 
+    /** Notes in the location that a backup has passed a verification now, and returns that time. A location that is read-only gets no note. */
+    public Instant noteVerified(String id) {
+        Instant now = Instant.ofEpochMilli(environment.clock().millis());
+        try {
+            new VerificationNotes(target).put(id, now);
+        } catch (IOException e) {
+            LOG.warn("cannot note the verification of the backup {} in {}: {}", id, target, e.getMessage());
+        }
+        return now;
+    }
+
+    /** The times at which backups last passed a verification, by their ids. */
+    public Map<String, Instant> lastVerified() throws IOException {
+        return new VerificationNotes(target).all();
+    }
+
     /** @throws BackupException if there is no such backup, or it is damaged or of a newer release */
     public BackupReader read(String id) throws IOException {
         requireThere(id);
@@ -331,6 +353,7 @@ public final class BackupRepository {
         lease.require();
         target.delete(ids.stream().map(ClosingRecords::name).toList());
         try {
+            new VerificationNotes(target).forget(ids);
             new Sweep(target, environment, lease).removeUnused();
         } catch (BackupException e) {
             LOG.warn("cannot free the space of deleted backups in {}: {}", target, e.getMessage());

@@ -1,6 +1,7 @@
 package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupOwner;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
@@ -39,6 +40,7 @@ final class BackupRun {
     private final BackupJob job;
     private final Bound<?> secrets;
     private final BackupPlace place;
+    private final boolean ofSchedule;
     private final Optional<ExpiryRule> keep;
 
     private final Thread thread = Thread.ofPlatform().daemon().name("backup").unstarted(this::run);
@@ -50,14 +52,24 @@ final class BackupRun {
     private volatile @Nullable MetadataImages images;
     private volatile long movedNanos = System.nanoTime();
 
-    /** @param keep the rule by which old backups are deleted afterwards */
-    BackupRun(BackupSource source, BackupJobs jobs, WallClock clock, Bound<BackupJob> job, Optional<ExpiryRule> keep) {
+    /**
+     * @param ofSchedule whether the job has the order of the schedule, whoever began it
+     * @param keep the rule by which old backups are deleted afterwards
+     */
+    BackupRun(
+            BackupSource source,
+            BackupJobs jobs,
+            WallClock clock,
+            Bound<BackupJob> job,
+            boolean ofSchedule,
+            Optional<ExpiryRule> keep) {
         this.source = source;
         this.jobs = jobs;
         this.clock = clock;
         this.job = job.value();
         this.secrets = job;
         this.place = BackupPlace.of(job.value().order());
+        this.ofSchedule = ofSchedule;
         this.keep = keep;
     }
 
@@ -65,8 +77,13 @@ final class BackupRun {
         thread.start();
     }
 
-    long number() {
-        return job.number();
+    /** The job as it was taken, with its secrets. */
+    BackupJob job() {
+        return job;
+    }
+
+    boolean isOfSchedule() {
+        return ofSchedule;
     }
 
     /** Returns whether its thread has ended within the time. */
@@ -119,6 +136,9 @@ final class BackupRun {
         try {
             place.requireOutside(source.directories());
             try (BackupTarget target = new WatchedTarget(place.open(), () -> moved(0))) {
+                if (!ofSchedule && job.order().hasShortPassphrase() && !BackupRepository.exists(target)) {
+                    throw new BackupException(BackupKey.TOO_SHORT);
+                }
                 BackupOwner owner =
                         BackupOwner.of(source.identity().cluster(), jobs.history(), secrets.requireClusterKey());
                 BackupRepository repository = job.order().takeOver()

@@ -15,23 +15,28 @@ import io.coffer.gateway.feature.inspect.StoredBackups.State;
 import io.coffer.gateway.feature.inspect.StoredBackups.StoredBackup;
 import java.io.File;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists and verifies the backups in the schedule's location for the admin API. Both can outlast a call, so they run in the background. Damage is marked in
- * the location, and other results last until the process ends. Thread-safe.
+ * Lists and verifies the backups in the location of the schedule, or else of the last backup, for the admin API. Both can outlast a call, so they run
+ * in the background. Damage and success are noted in the location, and other results last until the process ends. Thread-safe.
  */
 public final class BackupShelf implements AutoCloseable {
     private static final long FRESH_MILLIS = 60_000;
 
     private final BackupJobs jobs;
+    private final Supplier<Optional<BackupPlace>> unscheduled;
     private final BackupProof.Check check;
     private final WallClock clock;
     private final ExecutorService threads = Executors.newCachedThreadPool(
@@ -44,8 +49,11 @@ public final class BackupShelf implements AutoCloseable {
     private boolean reading;
     private boolean verifying;
 
-    public BackupShelf(BackupJobs jobs, BackupProof.Check check, WallClock clock) {
+    /** @param unscheduled see {@link BackupWorker#unscheduledPlace} */
+    public BackupShelf(
+            BackupJobs jobs, Supplier<Optional<BackupPlace>> unscheduled, BackupProof.Check check, WallClock clock) {
         this.jobs = jobs;
+        this.unscheduled = unscheduled;
         this.check = check;
         this.clock = clock;
     }
@@ -57,8 +65,14 @@ public final class BackupShelf implements AutoCloseable {
             long ended = agenda.job().map(BackupJob::number).orElse(0L)
                     - (agenda.active().isPresent() ? 1 : 0);
             return agenda.schedule()
-                    .map(schedule -> answer(BackupPlace.of(schedule.order()), ended, verify))
-                    .orElse(StoredBackups.unknown("no backups are scheduled"));
+                    .map(schedule -> BackupPlace.of(schedule.order()))
+                    .or(unscheduled)
+                    .or(() -> agenda.job()
+                            .filter(last -> last.progress().state() == BackupJob.State.DONE)
+                            // A job has lost its secrets, so this opens only a directory that is not encrypted.
+                            .map(last -> BackupPlace.of(last.order())))
+                    .map(at -> answer(at, ended, verify))
+                    .orElse(StoredBackups.unknown("no backup location is known"));
         } catch (BackupException e) {
             return StoredBackups.unknown(String.valueOf(e.getMessage()));
         }
@@ -85,10 +99,18 @@ public final class BackupShelf implements AutoCloseable {
             }
             StoredBackup result = results.getOrDefault(backup.id(), backup);
             // Backups share files, so the verification of another one may have found damage since.
-            boolean outdated = result.state() == State.VERIFIED || result.state() == State.UNCHECKED;
-            items.add(backup.state() == State.DAMAGED && outdated ? backup : result);
+            boolean outdated = backup.state() == State.DAMAGED
+                    && (result.state() == State.VERIFIED || result.state() == State.UNCHECKED);
+            items.add(outdated || isVerifiedLater(backup, result) ? backup : result);
         }
-        return new StoredBackups(items, reading, listed.problem());
+        return new StoredBackups(items, at.location(), reading, listed.problem());
+    }
+
+    /** The command verifies backups too, without this process. */
+    private static boolean isVerifiedLater(StoredBackup listed, StoredBackup own) {
+        return own.state() == State.VERIFIED
+                && listed.state() == State.VERIFIED
+                && Instant.parse(listed.lastVerified()).isAfter(Instant.parse(own.lastVerified()));
     }
 
     private synchronized void noteList(BackupPlace at, StoredBackups read) {
@@ -110,13 +132,18 @@ public final class BackupShelf implements AutoCloseable {
             BackupRepository repository = BackupRepository.openToRead(target, at.backupKey());
             BackupListing listing = repository.list();
             Set<String> damaged = repository.markedAsDamaged(listing);
+            Map<String, Instant> verified = repository.lastVerified();
             List<StoredBackup> items = new ArrayList<>();
             for (BackupSummary one : listing.backups()) {
-                State state = damaged.contains(one.id()) ? State.DAMAGED : State.STORED;
-                items.add(new StoredBackup(one.id(), one.time().toString(), one.bytes(), one.newBytes(), state, ""));
+                String last = Objects.toString(verified.get(one.id()), "");
+                State undamaged = last.isEmpty() ? State.STORED : State.VERIFIED;
+                State state = damaged.contains(one.id()) ? State.DAMAGED : undamaged;
+                items.add(new StoredBackup(
+                        one.id(), one.time().toString(), one.bytes(), one.newBytes(), state, "", last));
             }
-            listing.unreadable().forEach((id, why) -> items.add(new StoredBackup(id, "", 0, 0, State.DAMAGED, why)));
-            return new StoredBackups(items, false, "");
+            listing.unreadable()
+                    .forEach((id, why) -> items.add(new StoredBackup(id, "", 0, 0, State.DAMAGED, why, "")));
+            return new StoredBackups(items, at.location(), false, "");
         } catch (IOException | RuntimeException e) {
             return StoredBackups.unknown(String.valueOf(e.getMessage()));
         }
@@ -130,8 +157,9 @@ public final class BackupShelf implements AutoCloseable {
                 throw new IOException(scratch
                         + " has too little room: run 'coffer admin backup verify PLACE --key-file FILE --scratch DIR'");
             }
-            new BackupProof(target, scratch, check).verify(at.toChange(target).read(backup.id()));
-            return backup.with(State.VERIFIED, "");
+            BackupRepository repository = at.toChange(target);
+            new BackupProof(target, scratch, check).verify(repository.read(backup.id()));
+            return backup.verifiedAt(repository.noteVerified(backup.id()));
         } catch (IOException | RuntimeException e) {
             boolean damaged = e instanceof DamagedException || backup.state() == State.DAMAGED;
             return backup.with(damaged ? State.DAMAGED : State.UNCHECKED, String.valueOf(e.getMessage()));

@@ -47,6 +47,9 @@ public final class BackupWorker implements AutoCloseable, Measured {
 
     private volatile BackupHealth health = BackupHealth.NONE;
 
+    /** The location of the last complete backup without a schedule. Its passphrase is stored nowhere else. */
+    private volatile @Nullable BackupPlace unscheduled;
+
     /** Whether a backup is running or scheduled. Used by the job's thread. */
     private boolean hasAgenda;
 
@@ -75,6 +78,11 @@ public final class BackupWorker implements AutoCloseable, Measured {
     public static BackupWorker start(
             Scheduler scheduler, BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
         return new BackupWorker(scheduler, source, jobs, map, clock);
+    }
+
+    /** The location of the last backup that this process has completed, unless a schedule or a renewal of the secrets has followed. */
+    public Optional<BackupPlace> unscheduledPlace() {
+        return Optional.ofNullable(unscheduled);
     }
 
     /** Only the writer of the schedule reports it, so that there is one alarm. */
@@ -110,7 +118,8 @@ public final class BackupWorker implements AutoCloseable, Measured {
             written = new Job.Amount(progress.bytes(), progress.totalBytes());
             health = jobs.health();
             report(running, progress);
-            if (progress.state() == BackupJob.State.FAILED) {
+            // Only the schedule tries again. An operator who has ordered a backup gets its failure as the answer.
+            if (progress.state() == BackupJob.State.FAILED && running.job().scheduled()) {
                 throw new JobException(progress.problem());
             }
         }
@@ -122,6 +131,9 @@ public final class BackupWorker implements AutoCloseable, Measured {
         Optional<Bound<BackupAgenda>> bound = jobs.boundAgenda().filter(found -> !found.isPaused());
         BackupAgenda agenda = bound.map(Bound::value).orElse(BackupAgenda.EMPTY);
         hasAgenda = agenda.active().isPresent() || agenda.schedule().isPresent();
+        if (bound.isEmpty() || agenda.schedule().isPresent() || agenda.stopped()) {
+            unscheduled = null;
+        }
         Optional<BackupJob> own = agenda.active().filter(job -> job.node().equals(self));
         if (own.isPresent()) {
             take(own.get(), bound.orElseThrow());
@@ -141,14 +153,18 @@ public final class BackupWorker implements AutoCloseable, Measured {
                     .filter(schedule -> job.scheduled() && schedule.order().equals(job.order()))
                     .map(schedule -> new ExpiryRule(
                             schedule.keep().last(), schedule.keep().days(), schedule.every()));
-            BackupRun run = new BackupRun(source, jobs, clock, agenda.with(job), keep);
+            boolean ofSchedule = agenda.value().isOfSchedule(job.order());
+            BackupRun run = new BackupRun(source, jobs, clock, agenda.with(job), ofSchedule, keep);
             run.start();
             current = run;
         }
     }
 
     private void report(BackupRun running, BackupJob.Progress progress) throws BackupException {
-        boolean wanted = jobs.report(running.number(), progress);
+        if (progress.state() == BackupJob.State.DONE && !running.isOfSchedule()) {
+            unscheduled = BackupPlace.of(running.job().order());
+        }
+        boolean wanted = jobs.report(running.job().number(), progress, running.isOfSchedule());
         if (!wanted) {
             running.giveUp("the cluster has given this backup up, because it heard nothing of it");
         }

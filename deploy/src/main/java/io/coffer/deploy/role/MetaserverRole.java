@@ -76,8 +76,18 @@ public final class MetaserverRole {
             }
             check.verify(backup, states);
         };
-        BackupShelf shelf =
-                context.resources().add(new BackupShelf(admin.gateway().backups(), ofOwnKind, context.clock()));
+        BackupSource source = new BackupSource(
+                meta,
+                new MetaServerIdentity(context.cluster(), context.node()),
+                ProgramVersion.text(),
+                directories,
+                files);
+        BackupWorker worker = context.resources()
+                .add(BackupWorker.start(
+                        context.scheduler(), source, admin.gateway().backups(), map, context.clock()));
+        context.metrics().observe(worker);
+        BackupShelf shelf = context.resources()
+                .add(new BackupShelf(admin.gateway().backups(), worker::unscheduledPlace, ofOwnKind, context.clock()));
         admin.gateway()
                 .peers()
                 .serve(new Peers.Topic<>(
@@ -86,16 +96,6 @@ public final class MetaserverRole {
                         StoredBackups.class,
                         shelf::answer,
                         Thread::startVirtualThread));
-        BackupSource source = new BackupSource(
-                meta,
-                new MetaServerIdentity(context.cluster(), context.node()),
-                ProgramVersion.text(),
-                directories,
-                files);
-        context.metrics()
-                .observe(context.resources()
-                        .add(BackupWorker.start(
-                                context.scheduler(), source, admin.gateway().backups(), map, context.clock())));
         return source;
     }
 

@@ -213,6 +213,8 @@ final class ClusterBackupTest {
         assertThat(admin("backup", "create", place, "--unencrypted")).startsWith("0 ");
         assertThat(admin("backup", "delete", place, damaged, "--unencrypted")).startsWith("0 ");
         assertThat(admin("backup", "verify", place, "--unencrypted")).startsWith("0 ");
+        assertThat(admin("backup", "list", place, "--unencrypted", "--json"))
+                .containsPattern("\"lastVerified\" ?: ?\"2");
     }
 
     @Test

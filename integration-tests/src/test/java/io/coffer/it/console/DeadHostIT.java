@@ -84,6 +84,7 @@ final class DeadHostIT {
                 console.button("Close").click();
 
                 readInGerman(german.signIn(store.accessKey(), store.secretKey()));
+                endAMaintenance(console);
                 replaceAndCancel(console, cluster);
 
                 cluster.kill("node-2");
@@ -95,6 +96,17 @@ final class DeadHostIT {
                         .isVisible();
             }
         }
+    }
+
+    private static void endAMaintenance(Console console) {
+        console.link("Details of node-3").press("Enter");
+        console.button("Begin maintenance").click();
+        console.field("Duration").press("Enter");
+        console.button("End the maintenance").click();
+        assertThat(console.text("The maintenance has ended, but node-3 is down"))
+                .isVisible();
+        assertThat(console.text("The maintenance has ended")).isHidden();
+        console.button("Close").click();
     }
 
     private static void replaceAndCancel(Console console, ClusterProcesses cluster) throws Exception {

@@ -3,6 +3,7 @@ package io.coffer.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
@@ -41,6 +42,15 @@ final class KeysAndVerificationConsoleIT {
                     .containsText("No damage found");
             console.assertAccessible();
 
+            console.button("Start a verification").click();
+            console.field("Bucket or folder").fill("s3://payroll/mya");
+            console.button("Start").click();
+            assertThat(console.page().getByRole(AriaRole.DIALOG)).containsText("No objects match 'payroll/mya'");
+            console.button("Cancel").click();
+            assertThat(console.find(AriaRole.REGION, "The verification has finished"))
+                    .containsText("All buckets");
+
+            backUpWithoutASchedule(console, store, temp.resolve("single"));
             verifyABackup(console, store, temp.resolve("backups"));
             assertThat(store.admin("GET", "/v1/audit?outcome=refused").send().text())
                     .doesNotContain("GetVerification");
@@ -74,24 +84,62 @@ final class KeysAndVerificationConsoleIT {
         assertThat(console.row("alias/staff")).containsText("1–2");
     }
 
+    private static void backUpWithoutASchedule(Console console, Store store, Path target) {
+        console.go("/backups").button("Back up now").click();
+        backUp(console, target, "x");
+        assertThat(console.page().getByRole(AriaRole.DIALOG)).containsText("choose a longer one");
+        backUp(console, target, "four words and more");
+        console.row("Not verified").getByRole(AriaRole.BUTTON).click();
+        assertThat(verified(console).locator("time")).hasCount(2);
+        assertThat(target.resolve("verified")).isNotEmptyDirectory();
+
+        console.button("Back up now").click();
+        backUp(console, target, "a wrong passphrase");
+        assertThat(console.page().getByRole(AriaRole.DIALOG)).containsText("doesn't open the backups");
+        console.button("Cancel").click();
+        assertThat(console.find(AriaRole.REGION, "Last backup")).containsText("Last complete backup");
+        assertThat(verified(console)).isVisible();
+        assertThat(store.admin("GET", "/v1/health").send().text()).doesNotContain("BACKUP_FAILED", "JOB_FAILING");
+    }
+
+    private static Locator verified(Console console) {
+        Locator state = console.page().getByText(Pattern.compile("^Verified$"));
+        return console.page().getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHas(state));
+    }
+
+    private static void backUp(Console console, Path target, String passphrase) {
+        console.field("Backup location").fill(target.toString());
+        console.field("Passphrase").fill(passphrase);
+        console.field("Repeat the passphrase").fill(passphrase);
+        console.button("Back up").click();
+    }
+
     private static void verifyABackup(Console console, Store store, Path target) throws Exception {
         store.admin("PUT", "/v1/backup/schedule")
                 .body("{\"location\":\"%s\",\"every\":\"1d\",\"last\":2}".formatted(target))
                 .send();
+        store.admin("POST", "/v1/backup/schedule/run").send();
+        console.go("/overview");
         console.go("/backups").row("Not verified").getByRole(AriaRole.BUTTON).click();
         assertThat(console.page().getByText(Pattern.compile("^Verified$"))).isVisible();
         console.assertAccessible();
         Awaitility.await().until(() -> verifyAnother(store).contains("NoSuchBackup"));
 
+        String first = target.resolve("backups").toFile().list()[0];
         for (File piece : target.resolve("pieces").toFile().listFiles()) {
             Files.writeString(piece.toPath(), "rot");
         }
-        console.row("Verified").getByRole(AriaRole.BUTTON).click();
+        verified(console).getByRole(AriaRole.BUTTON).click();
         assertThat(console.row("Damaged")).isVisible();
 
         Files.move(target, target.resolveSibling("unmounted"));
         console.row("Damaged").getByRole(AriaRole.BUTTON).click();
         Awaitility.await().until(() -> verifyAnother(store).contains("the backups cannot be listed"));
+
+        console.button("Back up now").press("Enter");
+        assertThat(console.find(AriaRole.REGION, "Last backup")).not().containsText(first);
+        assertThat(console.find(AriaRole.REGION, "Last backup")).containsText("Complete");
+        assertThat(console.button("Back up now")).isFocused();
     }
 
     private static String verifyAnother(Store store) {

@@ -61,6 +61,7 @@ final class RecoveryKeyConsoleIT {
                 assertThat(section).containsText("A new key waits");
                 confirm(console, second);
                 assertThat(section).containsText("Confirmed as stored elsewhere");
+                assertThat(console.page().locator("main:focus-within")).isVisible();
             }
         }
     }

@@ -283,7 +283,11 @@ class ClusterSettingsIT {
         assertThat(admin("alarm test")).contains("email");
         assertThat(inbox).content().contains("Subject: [Archive] Test message").doesNotContain("BACKUP_FAILED");
 
-        refused("backup create --unencrypted " + Files.createFile(directory.resolve("file")), "is a file");
+        Path backups = directory.resolve("backups");
+        admin("backup schedule --unencrypted --every 1d --last 1 " + backups);
+        Files.move(backups, directory.resolve("unmounted"));
+        Files.createFile(backups);
+        refused("backup now", "is a file");
         await().untilAsserted(() -> assertThat(inbox)
                 .content()
                 .contains("WARNING BACKUP_FAILED: metadata backup", "Check the backup location."));

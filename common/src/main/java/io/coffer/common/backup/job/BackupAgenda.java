@@ -55,6 +55,11 @@ public record BackupAgenda(
         return order.keyDigest().filter(retired::contains).isPresent();
     }
 
+    /** Whether an order has the location and the secrets of the schedule. */
+    public boolean isOfSchedule(BackupOrder order) {
+        return schedule.filter(planned -> planned.order().equals(order)).isPresent();
+    }
+
     BackupAgenda scheduling(Optional<BackupSchedule> next) {
         return new BackupAgenda(job, next, stopped && next.isEmpty(), retired);
     }

@@ -52,6 +52,7 @@ public record BackupHealth(long lastMillis, boolean overdue, String problem) {
                             : "the last backup of the metadata is older than " + Durations.print(allowed));
         }
         agenda.job()
+                .filter(last -> overdue || !last.isRefused())
                 .map(BackupJob::progress)
                 .filter(last -> !last.problem().isEmpty())
                 .ifPresent(last -> problems.add(

@@ -9,7 +9,7 @@ import java.time.Duration;
  * One attempt to make a backup.
  *
  * @param number counts the attempts
- * @param scheduled whether the schedule began it, rather than an operator
+ * @param scheduled whether the schedule began it, rather than an operator. An extra backup with the schedule's order gets this mark if it fails
  * @param node the metaserver that writes it
  * @param reportedMillis when that metaserver last said how far it is
  */
@@ -58,6 +58,15 @@ public record BackupJob(
         public boolean hasEnded() {
             return state == State.DONE || state == State.FAILED;
         }
+    }
+
+    /** Whether an operator's own order has failed before anything was copied, as with a wrong location or passphrase. That is no fault of the store. */
+    public boolean isRefused() {
+        return !scheduled && progress.state() == State.FAILED && progress.totalBytes() == 0;
+    }
+
+    BackupJob asScheduled() {
+        return new BackupJob(number, order, true, node, begunMillis, reportedMillis, progress);
     }
 
     BackupJob reporting(Progress newer, long nowMillis) {

@@ -112,8 +112,15 @@ public final class BackupJobs {
 
     /** Says how far a job is. Returns false if it has ended already, or was given up for its silence. */
     public boolean report(long job, BackupJob.Progress progress) throws BackupException {
+        return report(job, progress, false);
+    }
+
+    /** @param ofSchedule whether the job has the order of the schedule, whose failure its own then is */
+    public boolean report(long job, BackupJob.Progress progress, boolean ofSchedule) throws BackupException {
+        boolean failsSchedule = ofSchedule && progress.state() == BackupJob.State.FAILED;
         return change(before -> before.active()
                         .filter(active -> active.number() == job)
+                        .map(active -> failsSchedule ? active.asScheduled() : active)
                         .map(active -> before.report(active, progress, clock.millis())))
                 .isPresent();
     }

@@ -41,6 +41,15 @@ public record BackupOrder(
         }
     }
 
+    /** See {@link BackupKey#isShort}. False without a usable passphrase. */
+    public boolean hasShortPassphrase() {
+        try {
+            return BackupKey.ofFile(Base64.getDecoder().decode(key)).isShort();
+        } catch (BackupException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     public BackupOrder takingOver() {
         return new BackupOrder(
                 location, key, true, endpoint, region, accessKey, secretKey, node, sessionToken, authorities);

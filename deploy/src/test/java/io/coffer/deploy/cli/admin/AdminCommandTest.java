@@ -324,6 +324,12 @@ final class AdminCommandTest extends AdminCommandFixture {
             assertThat(run("verify")).isEqualTo(code);
         });
         assertThat(run("verify", "/prefix")).isEqualTo(2);
+
+        answers.put("POST /v1/verify", "{\"counts\":{\"versions\":0},\"next\":\"\"}");
+        assertThat(run("verify", "b/mistyped/")).isOne();
+        assertThat(out.toString()).contains("No objects match 'b/mistyped/'");
+        assertThat(run("verify", "empty")).isZero();
+        assertThat(out.toString()).contains("No objects match 'empty/'");
     }
 
     @Test

@@ -19,10 +19,12 @@ import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -271,6 +273,7 @@ public final class BackupCommand extends Noun {
             BackupRepository repository = BackupRepository.openToRead(target, place.backupKey());
             BackupListing listing = repository.list();
             Set<String> damaged = repository.markedAsDamaged(listing);
+            Map<String, Instant> verified = repository.lastVerified();
             ArrayNode items = JsonMapper.shared().createArrayNode();
             for (BackupSummary backup : listing.backups()) {
                 items.addObject()
@@ -279,11 +282,12 @@ public final class BackupCommand extends Noun {
                         .put("clusterId", backup.cluster().toString())
                         .put("bytes", backup.bytes())
                         .put("newBytes", backup.newBytes())
+                        .put("lastVerified", Objects.toString(verified.get(backup.id()), ""))
                         .put("problem", damaged.contains(backup.id()) ? "failed a verification" : "");
             }
             listing.unreadable()
                     .forEach((id, why) -> items.addObject().put("id", id).put("problem", why));
-            admin.print(items, List.of("id", "time", "bytes", "newBytes", "problem"));
+            admin.print(items, List.of("id", "time", "bytes", "newBytes", "lastVerified", "problem"));
         });
     }
 
@@ -330,7 +334,10 @@ public final class BackupCommand extends Noun {
                 admin.progress("Verifying backup " + (results.size() + 1) + " of " + ids.size() + ": " + one);
                 try {
                     proof.verify(repository.read(one));
-                    results.addObject().put("id", one).put("problem", "");
+                    results.addObject()
+                            .put("id", one)
+                            .put("lastVerified", repository.noteVerified(one).toString())
+                            .put("problem", "");
                     if (!admin.printsJson()) {
                         admin.print(one + " is whole");
                     }

@@ -63,7 +63,8 @@ public final class VerificationCommand extends Noun {
         VerifySummary summary = new VerifySummary(
                 status.path("quick").asBoolean(false),
                 status.path("readTiers").asBoolean(false),
-                status.path("bucket").asString("").isEmpty());
+                status.path("bucket").asString(""),
+                status.path("prefix").asString(""));
         summary.add(status);
         if (admin.printsJson()) {
             admin.print(status);
@@ -77,7 +78,7 @@ public final class VerificationCommand extends Noun {
             if (status.path("truncated").asBoolean(false)) {
                 admin.print("Only the worst findings are listed. 'coffer admin verify' lists all.");
             }
-            admin.print(summary.toText());
+            admin.print(summary.toText(state.equals("DONE")));
         }
         return state.equals("DONE") ? summary.exitCode() : 1;
     }

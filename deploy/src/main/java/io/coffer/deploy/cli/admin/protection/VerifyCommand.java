@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:Everything that was checked is healthy.",
-            "1:The verification could not be finished, or bytes in another store were not checked.",
+            "1:The verification could not be finished, no objects have the prefix, or bytes in another store were not checked.",
             "2:Wrong usage.",
             "3:Some objects are degraded; all can be read.",
             "4:Some objects are lost.",
@@ -67,7 +67,8 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() throws AdminFailure, InterruptedException {
         Map<String, Object> request =
                 request(target, quick, readTiers, problem -> new ParameterException(spec.commandLine(), problem));
-        VerifySummary summary = new VerifySummary(quick, readTiers, target == null);
+        VerifySummary summary = new VerifySummary(
+                quick, readTiers, String.valueOf(request.get("bucket")), String.valueOf(request.get("prefix")));
         try (AdminClient client = admin.client()) {
             JsonNode page = client.post(request, "verify");
             while (show(page, summary)) {
@@ -80,7 +81,7 @@ public final class VerifyCommand implements Callable<Integer> {
             printJson("summary", summary.toJson());
         } else {
             summary.disks().forEach(disk -> admin.print(VerifyText.disk(disk)));
-            admin.print(summary.toText());
+            admin.print(summary.toText(true));
         }
         return summary.exitCode();
     }

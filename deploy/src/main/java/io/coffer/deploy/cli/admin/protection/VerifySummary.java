@@ -19,16 +19,20 @@ final class VerifySummary {
     private final boolean quick;
     private final boolean readTiers;
     private final boolean everything;
+    private final String bucket;
+    private final String prefix;
     private final Map<String, Long> counts = new LinkedHashMap<>();
 
     /** One finding for each disk and kind. */
     private final Map<String, ObjectNode> disks = new LinkedHashMap<>();
 
-    /** @param everything whether the disks are listed too */
-    VerifySummary(boolean quick, boolean readTiers, boolean everything) {
+    /** @param bucket empty for all buckets, with which the disks are listed too */
+    VerifySummary(boolean quick, boolean readTiers, String bucket, String prefix) {
         this.quick = quick;
         this.readTiers = readTiers;
-        this.everything = everything;
+        this.everything = bucket.isEmpty();
+        this.bucket = bucket;
+        this.prefix = prefix;
     }
 
     void add(JsonNode page) {
@@ -61,7 +65,8 @@ final class VerifySummary {
         if (count("inconsistent") > 0) {
             return INCONSISTENT;
         }
-        if (count("tiered") > 0) {
+        // A prefix that matches nothing is probably mistyped, whereas an empty bucket is known to exist.
+        if (count("tiered") > 0 || (isEmpty() && !prefix.isEmpty())) {
             return INCOMPLETE;
         }
         return count("degraded") > 0 ? DEGRADED : 0;
@@ -85,7 +90,15 @@ final class VerifySummary {
         return json;
     }
 
-    String toText() {
+    private boolean isEmpty() {
+        return count("versions") + count("parts") + count("tiered") + count("vanished") == 0;
+    }
+
+    /** @param complete whether the verification has reached its end */
+    String toText(boolean complete) {
+        if (complete && isEmpty() && !everything) {
+            return VerifyText.printable("No objects match '" + bucket + "/" + prefix + "', so nothing was checked.");
+        }
         StringJoiner lines = new StringJoiner("\n");
         lines.add("Checked %s and %s of open uploads, %s: %d whole, %d degraded, %d inconsistent, %d lost."
                 .formatted(

@@ -5,6 +5,8 @@ import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -23,6 +25,7 @@ import io.coffer.gateway.feature.inspect.load.Bottleneck;
 import io.coffer.gateway.feature.renewal.RenewalProgress;
 import io.coffer.gateway.store.metadata.OutgrownBucket;
 import io.coffer.gateway.store.metadata.QuotaUse;
+import io.coffer.gateway.store.placement.WriteNeed;
 import io.coffer.gateway.store.residency.Exit;
 import io.coffer.gateway.store.tier.TierLocks;
 import io.coffer.gateway.store.tier.TierState;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +90,15 @@ public record Findings(
         List<TargetFitness.State> unfitTargets,
         List<Approvals.Listed> requests,
         Weakenings.Book weakenings) {
+    /** Whether some writes fail because of the volumes that are at risk. Other volumes of the same kind may take them. */
+    boolean risksStopWrites() {
+        Set<VolumeKind> kinds = map.unsettledVolumes().stream()
+                .filter(volume -> !RepairStatus.hasQuorum(map, volume))
+                .map(VolumeKind::of)
+                .collect(Collectors.toSet());
+        return WriteNeed.servedBy(kinds, map, policy).anyMatch(need -> need.fails(map));
+    }
+
     /** The most urgent come first. */
     public List<Alarm> alarms() {
         return Stream.of(

@@ -67,7 +67,9 @@ final class RedundancyAlarms {
         volumes(
                 AlarmKind.VOLUMES_AT_RISK,
                 status.atRisk(),
-                "Too few copies are left to accept writes, and another failure may lose data.",
+                found.risksStopWrites()
+                        ? "Too few copies are left to accept writes, and another failure may lose data."
+                        : "Too few copies are left, and another failure may lose data.",
                 "Bring back or replace the nodes and disks that are down.");
         volumes(
                 AlarmKind.VOLUMES_DEGRADED,

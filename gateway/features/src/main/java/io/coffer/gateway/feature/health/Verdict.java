@@ -25,13 +25,15 @@ import java.util.stream.Stream;
  * @param all the causes and then the notices, the most urgent first; each alarm is in at least one
  * @param tolerance empty while the metadata cannot be reached
  */
-public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<Tolerance> tolerance) {
+public record Verdict(
+        String summary, List<Alarm> alarms, List<Cause> all, List<Tolerance> tolerance, boolean writesMayFail) {
     /** @param since the beginning of a cause, by its id */
     static Verdict of(Findings found, List<Alarm> alarms, ToLongFunction<String> since) {
         List<Tolerance> tolerance = found.tolerance();
         String survival = survival(tolerance, "A single failure");
-        List<Cause> all = new ArrayList<>(Folding.of(
-                found, alarms, since, impact(alarms, survival(tolerance, "One more failure")) + bridging(found.map())));
+        boolean writesMayFail = alarms.stream().anyMatch(alarm -> stopsWrites(alarm, found));
+        String impact = impact(alarms, writesMayFail, survival(tolerance, "One more failure"));
+        List<Cause> all = new ArrayList<>(Folding.of(found, alarms, since, impact + bridging(found.map())));
         boolean harmed = all.stream().anyMatch(cause -> !cause.impact().isEmpty());
         if (!harmed && isExposed(tolerance)) {
             all.add(noRedundancy(survival));
@@ -46,13 +48,14 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
                 .map(ClassAlarms::unused)
                 .forEach(all::add);
         all.sort(Cause.MOST_URGENT_FIRST);
-        return new Verdict(summary(all, survival, isExposed(tolerance)), alarms, List.copyOf(all), tolerance);
+        return new Verdict(
+                summary(all, survival, isExposed(tolerance)), alarms, List.copyOf(all), tolerance, writesMayFail);
     }
 
     /** The verdict while the system group does not answer. */
     static Verdict of(Alarm unreachable, long sinceMillis) {
         Cause cause = Cause.of(unreachable, sinceMillis);
-        return new Verdict(headline(cause), List.of(unreachable), List.of(cause), List.of());
+        return new Verdict(headline(cause), List.of(unreachable), List.of(cause), List.of(), true);
     }
 
     /** The causes that need an operator. */
@@ -90,7 +93,15 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         return (problem + " " + cause.impact()).strip();
     }
 
-    private static String impact(List<Alarm> alarms, String survival) {
+    private static boolean stopsWrites(Alarm alarm, Findings found) {
+        return switch (alarm.kind()) {
+            case METADATA_UNREACHABLE, VOLUMES_UNAVAILABLE, DISK_FULL, CLASS_FULL, NO_OPEN_VOLUME -> true;
+            case VOLUMES_AT_RISK -> found.risksStopWrites();
+            default -> false;
+        };
+    }
+
+    private static String impact(List<Alarm> alarms, boolean writesMayFail, String survival) {
         Set<AlarmKind> kinds = alarms.stream().map(Alarm::kind).collect(Collectors.toSet());
         if (kinds.contains(AlarmKind.METADATA_UNREACHABLE)) {
             return "The requests for some buckets fail.";
@@ -101,10 +112,7 @@ public record Verdict(String summary, List<Alarm> alarms, List<Cause> all, List<
         if (alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.NO_OPEN_VOLUME && !alarm.isOfClass())) {
             return "Only the smallest objects can be written.";
         }
-        return Stream.of(AlarmKind.VOLUMES_AT_RISK, AlarmKind.DISK_FULL, AlarmKind.CLASS_FULL, AlarmKind.NO_OPEN_VOLUME)
-                        .anyMatch(kinds::contains)
-                ? "Reads work, but writes may fail. " + survival
-                : "Reads and writes work. " + survival;
+        return writesMayFail ? "Reads work, but writes may fail. " + survival : "Reads and writes work. " + survival;
     }
 
     /** A sentence for each policy whose writes continue without a site. */

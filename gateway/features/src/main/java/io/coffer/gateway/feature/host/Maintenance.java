@@ -60,6 +60,11 @@ public record Maintenance(MetadataService metadata, Protections protections, Ins
         return until;
     }
 
+    /** The volumes that are at risk while a host is down. They do not forbid its maintenance, as long as other volumes take the writes. */
+    public static long volumesAtRisk(ClusterMap map, Host host) {
+        return new NodeAbsence(map, host.nodes()).volumesAtRisk();
+    }
+
     public void end(ClusterMap map, List<Node> nodes) throws RefusedException, RequestException {
         setEnd(map, nodes.stream().filter(Node::isInMaintenance).toList(), 0);
     }

@@ -3,14 +3,12 @@ package io.coffer.gateway.feature.host;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.RepairStatus;
-import io.coffer.common.cluster.SiteOutage;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.placement.VolumePlan;
 import io.coffer.gateway.store.placement.VolumePlacement;
+import io.coffer.gateway.store.placement.WriteNeed;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -53,13 +51,24 @@ final class NodeAbsence {
      * @param configured the name of the configured protection policy
      */
     List<String> harms(String configured) {
-        List<Volume> own = with.volumes().values().stream()
+        List<Volume> own = ownVolumes();
+        return Stream.of(unreadable(own), unwritable(own, configured), withoutMajority())
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    /** The volumes of the nodes that would be {@linkplain RepairStatus#atRisk at risk}. */
+    long volumesAtRisk() {
+        return ownVolumes().stream()
+                .filter(volume -> !RepairStatus.hasQuorum(without, volume) && RepairStatus.isReadable(without, volume))
+                .count();
+    }
+
+    private List<Volume> ownVolumes() {
+        return with.volumes().values().stream()
                 .filter(volume -> volume.usedDisks()
                         .map(with.disks()::get)
                         .anyMatch(disk -> disk != null && ids.contains(disk.node())))
-                .toList();
-        return Stream.of(unreadable(own), unwritable(own, configured), withoutMajority())
-                .flatMap(Function.identity())
                 .toList();
     }
 
@@ -81,15 +90,10 @@ final class NodeAbsence {
     }
 
     private Stream<String> unwritable(List<Volume> own, String configured) {
-        VolumePlacement before = new VolumePlacement(with);
-        VolumePlacement after = new VolumePlacement(without);
         Set<VolumeKind> ownKinds = own.stream().map(VolumeKind::of).collect(Collectors.toSet());
-        return Stream.concat(with.policy(configured).stream(), with.policies().values().stream())
-                .flatMap(policy -> Stream.of(policy.kindFor(Long.MAX_VALUE), policy.kindFor(0))
-                        .filter(kind -> choices(policy, kind).anyMatch(ownKinds::contains)
-                                && choices(policy, kind).anyMatch(choice -> takesWrites(before, choice))
-                                && choices(policy, kind).noneMatch(choice -> takesWrites(after, choice))
-                                && !isBridged(policy, kind)))
+        return WriteNeed.servedBy(ownKinds, with, configured)
+                .filter(need -> need.hasVolume(with) && need.fails(without))
+                .map(WriteNeed::kind)
                 .distinct()
                 .map(this::shortage);
     }
@@ -109,23 +113,6 @@ final class NodeAbsence {
                         part.scheme().width(),
                         parts.size() > 1 ? " in " + part.sites().inWords() : "",
                         mostWritableMembers(kind, own));
-    }
-
-    private static Stream<VolumeKind> choices(ProtectionPolicy policy, VolumeKind kind) {
-        return Stream.concat(Stream.of(kind), policy.choicesFor(kind.on(policy.largeClass())).stream());
-    }
-
-    /** Whether the other sites would take the writes. */
-    private boolean isBridged(ProtectionPolicy policy, VolumeKind kind) {
-        return SiteOutage.of(without, policy, kind.on(policy.largeClass())).stream()
-                .anyMatch(outage -> outage.isBridged(without)
-                        || outage.kinds().stream().anyMatch(left -> VolumePlan.hasRoomForOne(without, left)));
-    }
-
-    private static boolean takesWrites(VolumePlacement placement, VolumeKind kind) {
-        return placement
-                .choose(new VolumePlacement.Request(kind.toString(), _ -> false, _ -> false, false), 0, 0)
-                .isPresent();
     }
 
     private long mostWritableMembers(VolumeKind kind, int part) {

@@ -13,6 +13,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.tier.TierProbe;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +116,23 @@ public final class Verifier {
         // The empty name stands for the place before the first bucket.
         String bucket = scope.everything() ? "" : lookups.bucket(scope.bucket()).qualifiedName();
         return new Cursor(random.nextLong(), scope, InBucket.start(bucket), null);
+    }
+
+    /** Whether the bucket at which a verification begins has nothing to check in its scope. False if one page cannot tell. */
+    public boolean findsNothing(Cursor start) throws RequestException {
+        InBucket inBucket = start.inBucket();
+        if (inBucket == null || start.scope().everything()) {
+            return false;
+        }
+        Allowance allowance = new Allowance(ticker, Budget.DEFAULT);
+        AtomicBoolean found = new AtomicBoolean();
+        BucketWalk.Visitor noting = (_, _, _) -> {
+            found.set(true);
+            allowance.step();
+            return null;
+        };
+        return new BucketWalk(metadata, start.scope().prefix(), noting, allowance).walk(inBucket) == null
+                && !found.get();
     }
 
     /** SlowDown if too many pages are under way, and ServiceUnavailable if the metadata do not answer. */

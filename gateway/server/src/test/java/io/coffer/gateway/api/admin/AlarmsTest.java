@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.backup.job.BackupJob;
 import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
@@ -227,6 +228,7 @@ final class AlarmsTest extends AdminFixture {
                 .isEqualTo(node(0).toString());
         stop(1);
         expect(AlarmKind.VOLUMES_AT_RISK, AlarmKind.NODE_DOWN, AlarmKind.NODE_DOWN, AlarmKind.REPAIR_BLOCKED);
+        assertThat(report().get("writesMayFail").asBoolean()).isTrue();
         assertThat(tolerance()).isEqualTo("0 disk, 0 host");
         stop(2);
         assertThat(report().at("/alarms/0/kind").asString()).isEqualTo("VOLUMES_UNAVAILABLE");
@@ -318,6 +320,7 @@ final class AlarmsTest extends AdminFixture {
     void aBackupFailsAndThenIsOverdue() throws Exception {
         backups.noteBackup(now);
         backups.begin(new BackupOrder("/backups", "", false, "", "", "", "", "", "", ""), node(0));
+        backups.report(1, BackupJob.Progress.running(5, 10));
         now += Duration.ofHours(1).toMillis();
         expect(AlarmKind.BACKUP_FAILED);
         now += Duration.ofDays(2).toMillis();

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 final class BackupOperationsTest extends AdminFixture {
-    private static final String ORDER = "{\"location\":\"/backup\",\"key\":\"c2VjcmV0\",\"takeOver\":true}";
-    private static final String HOURLY = "{\"location\":\"/backup\",\"key\":\"c2VjcmV0\",\"every\":\"1h\",\"last\":3}";
+    private static final String ORDER = "{\"location\":\"/backup\",\"key\":\"YSBsZW5ndGh5IHNlY3JldA==\",\"takeOver\":true}";
+    private static final String HOURLY = "{\"location\":\"/backup\",\"key\":\"YSBsZW5ndGh5IHNlY3JldA==\",\"every\":\"1h\",\"last\":3}";
     private static final BackupJob.Progress DONE = new BackupJob.Progress(BackupJob.State.DONE, 9, 9, 9, "id", "");
 
     private final Node first = metaserver("meta-1");
@@ -54,8 +54,8 @@ final class BackupOperationsTest extends AdminFixture {
         refused(run("GET", "/v1/backup", ""), 404, "NoSuchBackup");
         refused(run("POST", "/v1/backup", "{}"), 400, "InvalidArgument");
         assertThat(ok("POST", "/v1/backup", ORDER).get("state").asString()).isEqualTo("RUNNING");
-        assertThat(job().order()).isEqualTo(new BackupOrder("/backup", "c2VjcmV0", true, "", "", "", "", "", "", ""));
-        assertThat(job().toString()).doesNotContain("c2VjcmV0");
+        assertThat(job().order()).isEqualTo(new BackupOrder("/backup", "YSBsZW5ndGh5IHNlY3JldA==", true, "", "", "", "", "", "", ""));
+        assertThat(job().toString()).doesNotContain("YSBsZW5ndGh5IHNlY3JldA==");
         refused(run("POST", "/v1/backup", ORDER), 409, "BackupRunning");
 
         assertThat(backups.report(job().number(), BackupJob.Progress.running(5, 10)))
@@ -94,12 +94,12 @@ final class BackupOperationsTest extends AdminFixture {
 
     @Test
     void aScheduleRepeatsAFailedBackupSoonAndAWholeOneAfterItsPeriod() throws Exception {
-        assertThat(ok("PUT", "/v1/backup/schedule", HOURLY).toString()).doesNotContain("c2VjcmV0");
+        assertThat(ok("PUT", "/v1/backup/schedule", HOURLY).toString()).doesNotContain("YSBsZW5ndGh5IHNlY3JldA==");
         assertThat(jobsAfter(Duration.ZERO)).isEqualTo(1);
         backups.report(1, DONE.failed("the place is full"));
         assertThat(jobsAfter(Duration.ofMinutes(9))).isEqualTo(1);
         assertThat(jobsAfter(Duration.ofMinutes(1))).isEqualTo(2);
-        assertThat(job().order().key()).isEqualTo("c2VjcmV0");
+        assertThat(job().order().key()).isEqualTo("YSBsZW5ndGh5IHNlY3JldA==");
         backups.report(2, DONE);
         assertThat(jobsAfter(Duration.ofMinutes(59))).isEqualTo(2);
         assertThat(jobsAfter(Duration.ofMinutes(1))).isEqualTo(3);
@@ -117,8 +117,35 @@ final class BackupOperationsTest extends AdminFixture {
 
         assertThat(ok("POST", "/v1/backup/schedule/run", "").get("location").asString())
                 .isEqualTo("/backup");
-        assertThat(job().order().key()).isEqualTo("c2VjcmV0");
+        assertThat(job().order().key()).isEqualTo("YSBsZW5ndGh5IHNlY3JldA==");
         refused(run("POST", "/v1/backup/schedule/run", ""), 409, "BackupRunning");
+    }
+
+    @Test
+    void aMistypedOrderRaisesNoAlarmButAFailureWithTheOrderOfTheScheduleDoes() throws Exception {
+        backups.noteBackup(now);
+        ok("PUT", "/v1/backup/schedule", HOURLY);
+        BackupJob.Progress unopened = BackupJob.Progress.running(0, 0).failed("it is a file");
+
+        ok("POST", "/v1/backup", ORDER);
+        backups.report(job().number(), unopened, backups.agenda().isOfSchedule(job().order()));
+        assertThat(ok("GET", "/v1/backup", "").get("refused").asBoolean()).isTrue();
+        assertThat(status().toString()).doesNotContain("BACKUP_FAILED", "it is a file");
+
+        ok("POST", "/v1/backup/schedule/run", "");
+        backups.report(job().number(), unopened, backups.agenda().isOfSchedule(job().order()));
+        assertThat(status().toString()).contains("BACKUP_FAILED", "it is a file");
+    }
+
+    @Test
+    void aScheduleTakesAShortPassphraseOnlyIfItIsInUse() throws Exception {
+        String weak = "{\"location\":\"/old\",\"key\":\"eA==\",\"every\":\"1h\",\"last\":3}";
+        refused(run("PUT", "/v1/backup/schedule", weak), 400, "InvalidArgument");
+
+        writerOf(weak);
+        ok("PUT", "/v1/backup/schedule", weak);
+        writerOf(ORDER);
+        ok("PUT", "/v1/backup/schedule", weak.replace("1h", "2h"));
     }
 
     private long jobsAfter(Duration time) throws Exception {

@@ -97,10 +97,10 @@ final class ClusterActsTest extends ActsFixture {
         now += 600_000;
         assertThat(needsApproval(
                                 Act.CHANGE_BACKUPS,
-                                "POST backup {'location':'s3://b/p','endpoint':'https://far.test','key':'c2VjcmV0'}")
+                                "POST backup {'location':'s3://b/p','endpoint':'https://far.test','key':'YSBsZW5ndGh5IHNlY3JldA=='}")
                         .toString())
                 .contains("s3://b/p", "far.test")
-                .doesNotContain("c2VjcmV0");
+                .doesNotContain("YSBsZW5ndGh5IHNlY3JldA==");
     }
 
     @Test
@@ -302,10 +302,10 @@ final class ClusterActsTest extends ActsFixture {
     @Test
     void oneApprovalCoversAScheduleAndItsTrial() {
         node(Node.Role.METASERVER, "m1", "h1", Node.State.UP);
-        String body = " {'location':'/backup','key':'c2VjcmV0','every':'1h','last':3}";
+        String body = " {'location':'/backup','key':'YSBsZW5ndGh5IHNlY3JldA==','every':'1h','last':3}";
         String id = approved(Act.CHANGE_BACKUPS, () -> send("POST backup" + body));
         assertThat(call("GET approvals/" + id).toString()).contains("PutBackupSchedule", "1h");
-        ask("POST backup" + body.replace("c2VjcmV0", "b3RoZXJz"));
+        ask("POST backup" + body.replace("YSBsZW5ndGh5IHNlY3JldA==", "b3RoZXJz"));
         call("POST backup" + body);
         ask("PUT backup/schedule" + body.replace(":3", ":1"));
         call("PUT backup/schedule" + body);

@@ -115,6 +115,38 @@ final class HostRoutesTest extends AdminFixture {
     }
 
     @Test
+    void theVerdictOnAHostWithOneOfTwoCopiesIsTheSameBeforeAndAfterItStops() throws Exception {
+        cluster(3, "replica-2", 3);
+        ClusterMap map = group.map();
+        Volume first = map.volumes().get(new VolumeId(1));
+        List<Member> others = IntStream.of(2, 3)
+                .mapToObj(host -> new Member(id('d', host), new DiskId(new UUID(1, host))))
+                .toList();
+        Volume second = new Volume(new VolumeId(2), 1, "replica-2", first.scheme(), Volume.State.OPEN, others);
+        group.given()
+                .map(ClusterMap.of(
+                        map.revision() + 1,
+                        List.copyOf(map.nodes().values()),
+                        List.copyOf(map.disks().values()),
+                        List.of(first, second),
+                        List.copyOf(map.groups().values())));
+        ok("POST", "/v1/protection/policies", "{\"name\":\"two\",\"large\":\"replica-2\"}");
+
+        assertThat(ok("GET", "/v1/hosts/h1", "").get("volumesAtRiskWithout").asInt())
+                .isOne();
+        refusedUnchanged("h2/maintain", TWO_HOURS, 409, "MaintenanceUnsafe");
+        assertThat(task("h1/maintain", TWO_HOURS)).isEqualTo("MAINTENANCE");
+        stop(1);
+        JsonNode health = ok("GET", "/v1/health", "");
+        assertThat(health.get("writesMayFail").asBoolean()).isFalse();
+        assertThat(health.toString())
+                .contains("VOLUMES_AT_RISK", "1 of 2 volumes", "Reads and writes work")
+                .doesNotContain("writes may fail", "to accept writes");
+        assertThat(ok("POST", "/v1/hosts/h1/resume", "").get("state").asString())
+                .isEqualTo("DOWN");
+    }
+
+    @Test
     void aNeededHostIsNeitherDrainedNorRemoved() throws Exception {
         cluster(3, "replica-2", 3);
         refusedUnchanged("h1/drain", "", 409, "DrainCannotFinish");

@@ -87,6 +87,18 @@ class VerifyOperationsTest extends AdminFixture {
     }
 
     @Test
+    void aVerificationOfNothingIsRefusedAndLeavesTheLastResult() {
+        group.given().object(group.given().bucket("photos", ROOT), "2026/a", 10);
+        group.given().bucket("empty", ROOT);
+        done(run("POST", "/v1/verification", "{\"bucket\":\"photos\",\"prefix\":\"2026/\"}"));
+        done(run("DELETE", "/v1/verification", ""));
+
+        refused(run("POST", "/v1/verification", "{\"bucket\":\"photos\",\"prefix\":\"2062/\"}"), 404, "NoSuchKey");
+        refused(run("POST", "/v1/verification", "{\"bucket\":\"empty\"}"), 404, "NoSuchKey");
+        assertThat(ok("GET", "/v1/verification", "").get("prefix").asString()).isEqualTo("2026/");
+    }
+
+    @Test
     void oneBackgroundVerificationRunsAtATime() {
         refused(run("POST", "/v1/verification", "{\"parallel\":17}"), 400, "InvalidArgument");
         refused(run("POST", "/v1/verification", "{\"days\":0}"), 400, "InvalidArgument");

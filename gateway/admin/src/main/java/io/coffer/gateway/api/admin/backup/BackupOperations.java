@@ -1,7 +1,9 @@
 package io.coffer.gateway.api.admin.backup;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.backup.job.BackupJob;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.backup.job.BackupOrder;
@@ -63,7 +65,11 @@ final class BackupOperations {
             @Meaning("The bytes that the backup location did not have yet.")
             long newBytes,
 
-            String problem) {
+            String problem,
+
+            @Meaning(
+                    "Whether it has failed before anything was copied, with other values than those of the schedule. That raises no alarm.")
+            boolean refused) {
         static ListedBackup of(BackupJob job, ClusterMap map) {
             BackupJob.Progress progress = job.progress();
             return new ListedBackup(
@@ -76,7 +82,8 @@ final class BackupOperations {
                     progress.bytes(),
                     progress.totalBytes(),
                     progress.newBytes(),
-                    progress.problem());
+                    progress.problem(),
+                    job.isRefused());
         }
     }
 
@@ -166,11 +173,12 @@ final class BackupOperations {
 
     /** @param verify the id of a backup to verify, or empty */
     StoredBackups askWriter(String verify) throws AdminException, RefusedException, RequestException, BackupException {
-        return peers.ask(
-                        writerOf(schedule().order(), metadata.clusterMap()),
-                        StoredBackups.TOPIC,
-                        verify,
-                        StoredBackups.class)
+        BackupAgenda agenda = jobs.agenda();
+        BackupOrder order = agenda.schedule()
+                .map(BackupSchedule::order)
+                .or(() -> agenda.job().map(BackupJob::order))
+                .orElseThrow(() -> new AdminException(404, "NoSuchSchedule", "no backups are scheduled"));
+        return peers.ask(writerOf(order, metadata.clusterMap()), StoredBackups.TOPIC, verify, StoredBackups.class)
                 .orElseThrow(() -> new BackupException("the metaserver that writes the backups does not answer"));
     }
 
@@ -214,6 +222,9 @@ final class BackupOperations {
             throw AdminException.invalid("a schedule outlasts temporary keys: give permanent ones");
         }
         BackupOrder order = order(request, false);
+        if (order.hasShortPassphrase() && !isInUse(order)) {
+            throw AdminException.invalid(BackupKey.TOO_SHORT);
+        }
         BackupSchedule schedule = wanted(request, order);
         writerOf(order, metadata.clusterMap());
         if (!isNew(schedule)) {
@@ -227,6 +238,18 @@ final class BackupOperations {
             throw expected.refusal();
         }
         return ListedSchedule.of(schedule);
+    }
+
+    /** Whether the passphrase of an order is not new: the schedule has it, or the last backup has shown that its location has one. */
+    private boolean isInUse(BackupOrder order) throws BackupException {
+        BackupAgenda agenda = jobs.agenda();
+        return agenda.schedule()
+                        .filter(old -> old.order().key().equals(order.key()))
+                        .isPresent()
+                || agenda.job()
+                        .filter(last -> last.progress().state() == BackupJob.State.DONE
+                                && last.order().location().equals(order.location()))
+                        .isPresent();
     }
 
     private BackupSchedule wanted(AdminRequest request, BackupOrder order) throws AdminException, BackupException {

@@ -28,7 +28,7 @@ public final class BackupRoutes {
             Field.text("secretKey", "For the S3 store."),
             Field.text("sessionToken", "The token of temporary keys for the S3 store. A schedule refuses it."),
             Field.text("authorities", "Certificates in PEM that are trusted for the S3 store, beside the usual ones."),
-            Field.text("key", "Encrypts the backup; in Base64."),
+            Field.text("key", "Encrypts the backup; in Base64. A new passphrase needs at least 12 characters."),
             Field.name("node", "The metaserver that writes it.")
         };
         return List.of(
@@ -75,7 +75,7 @@ public final class BackupRoutes {
                                 "ListBackups",
                                 "GET backups",
                                 READ_ONLY,
-                                "Lists the backups in the schedule's location. Ask again while 'reading' is true.")
+                                "Lists the backups in the location of the schedule, or else of the last backup. Ask again while 'reading' is true.")
                         .answers(StoredBackups.class, _ -> backups.askWriter("")),
                 route(
                                 "VerifyBackup",

@@ -41,7 +41,13 @@ final class HostJson {
             @Meaning("The reason why its task cannot finish; empty if there is none.")
             String obstacle) {}
 
-    record ShownHost(ListedHost host, List<ListedNode> nodes, List<DiskOperations.ListedDisk> disks) {}
+    record ShownHost(
+            ListedHost host,
+            List<ListedNode> nodes,
+            List<DiskOperations.ListedDisk> disks,
+
+            @Meaning("The volumes that are at risk while it is down, together with the nodes in maintenance.")
+            long volumesAtRiskWithout) {}
 
     record Replacement(
             ListedHost host,

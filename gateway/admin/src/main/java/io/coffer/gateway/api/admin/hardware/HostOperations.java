@@ -109,7 +109,8 @@ final class HostOperations {
         return new HostJson.ShownHost(
                 listed(hosts.survey(map), host),
                 host.nodes().stream().map(ListedNode::of).toList(),
-                disks.of(map, host));
+                disks.of(map, host),
+                Maintenance.volumesAtRisk(map, host));
     }
 
     private ListedHost maintain(AdminRequest request) throws AdminException, RefusedException, RequestException {

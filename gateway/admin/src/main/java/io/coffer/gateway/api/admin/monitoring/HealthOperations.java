@@ -39,6 +39,9 @@ final class HealthOperations {
             @Meaning("The state of the store in a few sentences.")
             String summary,
 
+            @Meaning("Whether one of the alarms keeps some writes from succeeding.")
+            boolean writesMayFail,
+
             @Meaning("One entry for each fault, with its consequences. The most urgent come first.")
             List<ListedCause> causes,
 
@@ -74,6 +77,7 @@ final class HealthOperations {
                 ToleratedFailures.of(verdict, request.language()),
                 checked.findings().map(CapacityReport::of).orElse(null),
                 verdict.summary(),
+                verdict.writesMayFail(),
                 ListedCause.of(verdict.causes(), request.language()),
                 ListedCause.of(verdict.notices(), request.language()),
                 checked.findings().map(DiskBackupReport::of).orElse(null));

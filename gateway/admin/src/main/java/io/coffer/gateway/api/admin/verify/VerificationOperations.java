@@ -11,6 +11,7 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.verify.Cursor;
 import io.coffer.gateway.feature.verify.Report;
 import io.coffer.gateway.feature.verify.Verification;
 import io.coffer.gateway.feature.verify.Verifications;
@@ -26,10 +27,12 @@ final class VerificationOperations {
     private static final int DEFAULT_DAYS = 30;
     private static final int MAX_DAYS = 365;
 
+    private final Verifier verifier;
     private final VerifyOperations pages;
     private final Verifications verifications;
 
     VerificationOperations(Verifier verifier) {
+        this.verifier = verifier;
         this.pages = new VerifyOperations(verifier);
         this.verifications = verifier.background();
     }
@@ -56,7 +59,7 @@ final class VerificationOperations {
                                 "StartVerification",
                                 "POST verification",
                                 OPERATIONS,
-                                "Starts a verification on all gateways. 409 VerificationRunning while another one runs.")
+                                "Starts a verification on all gateways. 409 VerificationRunning while another one runs, 404 NoSuchKey if no objects match.")
                         .body(
                                 Field.name("bucket", "Only this bucket."),
                                 Field.text("prefix", "Only keys of that bucket that begin with this prefix."),
@@ -87,7 +90,16 @@ final class VerificationOperations {
     private void start(AdminRequest request) throws AdminException, RequestException, RefusedException {
         int parallel = number(request, "parallel", DEFAULT_PARALLEL, Verification.MAX_PARALLEL);
         Duration within = Duration.ofDays(number(request, "days", DEFAULT_DAYS, MAX_DAYS));
-        if (!verifications.start(pages.begin(VerifyOperations.scope(request)), parallel, within)) {
+        VerifyScope scope = VerifyOperations.scope(request);
+        Cursor start = pages.begin(scope);
+        if (verifier.findsNothing(start)) {
+            throw new AdminException(
+                    404,
+                    "NoSuchKey",
+                    "no objects match '" + scope.bucket() + "/" + scope.prefix()
+                            + "', so no verification was started: check the spelling");
+        }
+        if (!verifications.start(start, parallel, within)) {
             throw new AdminException(
                     409,
                     "VerificationRunning",
