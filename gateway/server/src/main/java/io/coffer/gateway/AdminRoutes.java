@@ -58,12 +58,14 @@ import io.coffer.gateway.api.admin.storage.TierRoutes;
 import io.coffer.gateway.api.admin.usage.StatementRoutes;
 import io.coffer.gateway.api.admin.usage.UsageRoutes;
 import io.coffer.gateway.api.bridge.S3Bridge;
+import io.coffer.gateway.core.policy.KnownActions;
 import io.coffer.gateway.feature.backuptarget.KnownTargets;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.exposure.ExposedSecrets;
 import io.coffer.gateway.feature.hardening.Hardening;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Lists the admin routes under {@code /v1}, and gives those of each subject the features that they need. */
 final class AdminRoutes {
@@ -77,7 +79,8 @@ final class AdminRoutes {
             FeatureLayer features,
             Authenticator authenticator,
             S3Bridge bridge,
-            ExposedSecrets exposed) {
+            ExposedSecrets exposed,
+            ActionCatalog actions) {
         AdminParts admin = new AdminParts(
                 store.metadata,
                 store.bucketService,
@@ -106,10 +109,11 @@ final class AdminRoutes {
         Callers callers = new Callers(admin, reach, store.keys, access.authorizer);
 
         List<Route> routes = new ArrayList<>();
-        routes.addAll(RightsRoutes.of(admin, reach));
+        Supplier<KnownActions> known = () -> actions.with(routes);
+        routes.addAll(RightsRoutes.of(admin, reach, known));
         routes.addAll(AccountRoutes.of(
                 admin, reach, access.federation, access.newBuckets, features.quotas, features.usageReports));
-        routes.addAll(IdentityRoutes.of(admin, reach, access.federation, access.browsers));
+        routes.addAll(IdentityRoutes.of(admin, reach, access.federation, access.browsers, known));
         routes.addAll(KeyRoutes.of(admin, reach));
         routes.addAll(SessionRoutes.of(
                 admin, routes, access.federation, access.browsers, access.addresses, features.branding));

@@ -22,6 +22,7 @@ import io.coffer.gateway.api.console.ConsoleFiles;
 import io.coffer.gateway.api.console.SessionS3;
 import io.coffer.gateway.api.iam.IamActions;
 import io.coffer.gateway.api.iam.OwnBucketPolicies;
+import io.coffer.gateway.api.iam.query.QueryApi;
 import io.coffer.gateway.api.iam.query.QueryService;
 import io.coffer.gateway.api.iam.sts.StsActions;
 import io.coffer.gateway.api.keystone.KeystoneService;
@@ -74,6 +75,8 @@ final class ApiLayer {
     private final FeatureLayer features;
     private final RequestObserver observers;
     private final Metering metering;
+    private final List<Operation> operations;
+    private final List<QueryApi> queryApis;
 
     final RequestIds ids;
     final S3Service s3;
@@ -113,6 +116,10 @@ final class ApiLayer {
                 access.transfers,
                 store.buckets::tenantOf,
                 Metering.PATIENCE);
+        operations = operations();
+        queryApis = List.of(
+                IamActions.of(access.identities, new OwnBucketPolicies(store.buckets, access.facts)),
+                StsActions.api(access.identities, access.federation));
         s3 = s3();
         bridge = new S3Bridge(s3);
         swift = swift();
@@ -202,7 +209,7 @@ final class ApiLayer {
                         access.shares,
                         metering,
                         systemFiles()::around),
-                operations());
+                operations);
     }
 
     private List<Operation> operations() {
@@ -335,9 +342,7 @@ final class ApiLayer {
                 new Authenticator(settings.auth().ofAdmin(QueryService.SIGNING_SERVICES), access.credentials);
         return new QueryService(
                 new QueryService.Parts(ids, authenticator, access.audit, parts.clock(), access.shares),
-                List.of(
-                        IamActions.of(access.identities, new OwnBucketPolicies(store.buckets, access.facts)),
-                        StsActions.api(access.identities, access.federation)));
+                queryApis);
     }
 
     private AdminService admin() {
@@ -356,6 +361,6 @@ final class ApiLayer {
                         new ScrapeService(features.scrapes),
                         features.health::outage,
                         parts.clock()),
-                AdminRoutes.of(settings, parts, store, access, features, authenticator, bridge, exposed));
+                AdminRoutes.of(settings, parts, store, access, features, authenticator, bridge, exposed, new ActionCatalog(operations, queryApis)));
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -18,7 +19,7 @@ public final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
     private Invocation admin;
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "An action, such as s3:GetObject.")
+    @Parameters(index = "0", paramLabel = "ACTION", description = "An action such as s3:GetObject, or an operation of S3 such as HeadObject.")
     private String action = "";
 
     @Parameters(index = "1", paramLabel = "RESOURCE", description = "An ARN, BUCKET, BUCKET/KEY, or *.")
@@ -30,7 +31,7 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(names = "--account", paramLabel = "NAME", description = "Evaluate for this account, or its user or role.")
     private String account = "";
 
-    @Option(names = "--user", paramLabel = "NAME", description = "Evaluate for this user.")
+    @Option(names = "--user", paramLabel = "NAME", description = "Evaluate for this user, NAME@ACCOUNT or ARN.")
     private String user = "";
 
     @Option(names = "--role", paramLabel = "NAME", description = "Evaluate for a session of this role.")
@@ -59,7 +60,9 @@ public final class ExplainCommand implements Callable<Integer> {
                 role);
         question.put("context", context);
         try (AdminClient client = admin.client()) {
-            admin.print(client.post(question, "explain"));
+            admin.print(
+                    client.post(question, "explain"),
+                    Map.of("policies", List.of("kind", "name", "account", "holderKind", "holder")));
         }
         return 0;
     }

@@ -72,6 +72,7 @@ public final class PolicyCommand extends Noun {
             if (!result.path("valid").asBoolean()) {
                 throw new AdminFailure(result.path("fault").asString());
             }
+            result.path("hints").forEach(hint -> admin.warn(hint.asString()));
         }
         return 0;
     }

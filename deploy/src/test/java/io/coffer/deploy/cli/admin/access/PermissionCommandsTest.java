@@ -35,6 +35,10 @@ final class PermissionCommandsTest extends AdminCommandFixture {
         answers.put("POST /v1/policies/check", "{\"valid\":true,\"fault\":\"\"}");
         assertThat(run("policy", "check", document())).isZero();
 
+        answers.put("POST /v1/policies/check", "{\"valid\":true,\"hints\":[\"s3:Got matches no action\"]}");
+        assertThat(run("policy", "check", document())).isZero();
+        assertThat(err.toString()).contains("s3:Got matches no action");
+
         answers.put("POST /v1/policies/check", "{\"valid\":false,\"fault\":\"Missing required field Statement\"}");
         assertThat(run("policy", "check", document())).isOne();
         assertThat(err.toString()).contains("Missing required field Statement");

@@ -245,7 +245,7 @@ public final class Evaluator {
     }
 
     private static Verdict notAllowedBy(Match.Source source, Question question, Rights rights) {
-        return Verdict.notAllowed(question.action(), () -> whyNot(source, question, rights));
+        return Verdict.notAllowedBy(source, question.action(), () -> whyNot(source, question, rights));
     }
 
     private static String whyNot(Match.Source source, Question question, Rights rights) {

@@ -55,7 +55,7 @@ final class PolicyDocument {
         return Statements.of(statements);
     }
 
-    private static JsonNode members(String text) throws RequestException {
+    static JsonNode members(String text) throws RequestException {
         if (!text.stripLeading().startsWith("{")) {
             String unseen = SavedText.lookAlike(text, 0, 1);
             throw Malformed.policy(RequestError.MALFORMED_POLICY.message() + (unseen == null ? "" : ": " + unseen));

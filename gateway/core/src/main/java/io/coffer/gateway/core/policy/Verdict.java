@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link Evaluator}'s decision on a question, with its reason. Immutable. */
 public final class Verdict {
@@ -11,6 +12,7 @@ public final class Verdict {
     private final String action;
     private final List<Match> statements;
     private final Supplier<String> reason;
+    private final Match.@Nullable Source lacking;
 
     /** The three answers of Amazon's simulator. */
     public enum Outcome {
@@ -21,23 +23,28 @@ public final class Verdict {
         IMPLICIT_DENY
     }
 
-    private Verdict(Outcome outcome, String action, List<Match> statements, Supplier<String> reason) {
+    private Verdict(Outcome outcome, String action, List<Match> statements, Supplier<String> reason, Match.@Nullable Source lacking) {
         this.outcome = outcome;
         this.action = action;
         this.statements = statements;
         this.reason = reason;
+        this.lacking = lacking;
     }
 
     static Verdict allowed(String action, List<Match> statements) {
-        return new Verdict(Outcome.ALLOWED, action, statements, () -> "");
+        return new Verdict(Outcome.ALLOWED, action, statements, () -> "", null);
     }
 
     static Verdict denied(String action, Match statement) {
-        return new Verdict(Outcome.EXPLICIT_DENY, action, List.of(statement), () -> "");
+        return new Verdict(Outcome.EXPLICIT_DENY, action, List.of(statement), () -> "", null);
     }
 
     static Verdict notAllowed(String action, Supplier<String> reason) {
-        return new Verdict(Outcome.IMPLICIT_DENY, action, List.of(), reason);
+        return new Verdict(Outcome.IMPLICIT_DENY, action, List.of(), reason, null);
+    }
+
+    static Verdict notAllowedBy(Match.Source lacking, String action, Supplier<String> reason) {
+        return new Verdict(Outcome.IMPLICIT_DENY, action, List.of(), reason, lacking);
     }
 
     public Outcome outcome() {
@@ -51,6 +58,11 @@ public final class Verdict {
     /** The statement that denies, or the first that allows of each kind of policy that was needed; empty for an implicit deny. */
     public List<Match> statements() {
         return Collections.unmodifiableList(statements);
+    }
+
+    /** The kind of the principal's policies that has to allow the request and does not; null if the decision has another reason. */
+    public Match.@Nullable Source lacking() {
+        return lacking;
     }
 
     /** One sentence for people, which names the policy and the statement. It is put together only when somebody asks. */

@@ -47,6 +47,36 @@ public final class MinioAdmin implements ExchangeHandler {
     private static final Logger LOG = LoggerFactory.getLogger(MinioAdmin.class);
 
     public static final String PREFIX = "/minio/admin/";
+
+    /** The actions that its calls need. */
+    public static final List<String> ACTIONS = List.of(
+            "admin:AddUserToGroup",
+            "admin:AttachUserOrGroupPolicy",
+            "admin:CreatePolicy",
+            "admin:CreateServiceAccount",
+            "admin:CreateUser",
+            "admin:DataUsageInfo",
+            "admin:DeletePolicy",
+            "admin:DeleteUser",
+            "admin:DisableGroup",
+            "admin:DisableUser",
+            "admin:EnableGroup",
+            "admin:EnableUser",
+            "admin:GetBucketQuota",
+            "admin:GetGroup",
+            "admin:GetPolicy",
+            "admin:GetUser",
+            "admin:ListGroups",
+            "admin:ListServiceAccounts",
+            "admin:ListUserPolicies",
+            "admin:ListUsers",
+            "admin:RemoveServiceAccount",
+            "admin:RemoveUserFromGroup",
+            "admin:ServerInfo",
+            "admin:SetBucketQuota",
+            "admin:UpdatePolicyAssociation",
+            "admin:UpdateServiceAccount");
+
     private static final String SERVICE = "s3";
 
     /** {@code mc} uses the first and newer libraries the second. They have the same calls. */

@@ -61,7 +61,7 @@ public record PairService(
     public static final String PREFIX = PairedPeer.PATH + '?';
 
     /** A policy that denies this action denies both halves of a pairing. */
-    private static final String ACTION = "admin:StartPair";
+    public static final String ACTION = "admin:StartPair";
 
     private static final int MAX_BODY_BYTES = 32 << 20;
 

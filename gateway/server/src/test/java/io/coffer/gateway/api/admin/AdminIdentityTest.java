@@ -202,7 +202,9 @@ final class AdminIdentityTest extends TenantsFixture {
         assertThat(denied.get("decision").asString()).isEqualTo("EXPLICIT_DENY");
         assertThat(denied.get("why").asString()).contains("Closed");
         assertThat(call(question.formatted("/wares/k", "'aws:referer':'home'"))).isEqualTo(denied);
-        refused(send(question.formatted("wares/k", "").replace("GetObject", "HeadObject")), 400, "InvalidArgument");
+        assertThat(call(question.formatted("/wares/k", "").replace("GetObject", "HeadObject")))
+                .isEqualTo(denied);
+        assertThat(denied.at("/policies/0/name").asString()).endsWith("wares");
         assertThat(call(question.formatted("none/k", "")).get("decision").asString())
                 .isEqualTo("IMPLICIT_DENY");
         call("POST tenants/campus/disable");

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -95,11 +96,30 @@ public final class Holders {
                 .inline()
                 .forEach((name, document) -> granted.computeIfAbsent(
                         holder.id() + '/' + name,
-                        id -> parse(
-                                id,
-                                document,
-                                holder instanceof Group ? name + " of the group " + holder.name() : name)));
+                        id -> parse(id, document, nameOfInline(holder, name))));
         holder.permissions().attached().forEach(id -> granted.computeIfAbsent(id, this::managed));
+    }
+
+    private static String nameOfInline(PolicyHolder holder, String name) {
+        return holder instanceof Group ? name + " of the group " + holder.name() : name;
+    }
+
+    /** The place where an inline policy is stored. */
+    public record Inline(PolicyHolder holder, String name) {}
+
+    /** Empty unless the policy is an inline policy of one of these entities. */
+    public Optional<Inline> findInline(IdentityPolicy policy) {
+        for (Entity entity : entities.values()) {
+            if (entity instanceof PolicyHolder holder) {
+                for (Map.Entry<String, String> inline : holder.permissions().inline().entrySet()) {
+                    if (nameOfInline(holder, inline.getKey()).equals(policy.name())
+                            && inline.getValue().equals(policy.text())) {
+                        return Optional.of(new Inline(holder, inline.getKey()));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** A managed policy. One that is gone allows nothing, so that it still limits where it was meant to. */

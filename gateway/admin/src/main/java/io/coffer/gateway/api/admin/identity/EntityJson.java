@@ -224,7 +224,10 @@ final class EntityJson {
             boolean valid,
 
             @Meaning("The first fault; empty if the document is valid.")
-            String fault) {}
+            String fault,
+
+            @Meaning("Sentences about actions that match nothing. They do not keep the document from being stored.")
+            List<String> hints) {}
 
     static String changed(Entity entity) {
         return Times.textOrNever(entity.info().changedMillis());

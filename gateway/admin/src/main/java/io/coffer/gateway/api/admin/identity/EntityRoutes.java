@@ -16,7 +16,9 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.policy.KnownActions;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The routes for the users, groups, roles and policies of an account. Each needs the action that IAM's call for the same thing needs. */
@@ -39,7 +41,7 @@ final class EntityRoutes {
 
     private EntityRoutes() {}
 
-    static List<Route> of(AdminParts parts, AdminScopeCheck reach, Federation federation) {
+    static List<Route> of(AdminParts parts, AdminScopeCheck reach, Federation federation, Supplier<KnownActions> known) {
         NamedEntities named = new NamedEntities(parts, reach);
         PolicyOperations policies = new PolicyOperations(parts, named);
         InlinePolicyOperations inline = new InlinePolicyOperations(parts, named);
@@ -48,7 +50,7 @@ final class EntityRoutes {
                         new SshKeyRoutes(parts, named).routes(),
                         groups(new GroupOperations(parts, named)),
                         roles(new RoleOperations(parts, named)),
-                        policies(policies),
+                        policies(policies, known),
                         attachments(policies, User.class),
                         attachments(policies, Group.class),
                         attachments(policies, Role.class),
@@ -237,7 +239,7 @@ final class EntityRoutes {
                         .does(roles::delete));
     }
 
-    private static List<Route> policies(PolicyOperations policies) {
+    private static List<Route> policies(PolicyOperations policies, Supplier<KnownActions> known) {
         String policy = IN + "policies/{policy}";
         return List.of(
                 route(
@@ -254,10 +256,10 @@ final class EntityRoutes {
                                 "CheckPolicy",
                                 "POST policies/check",
                                 SIGNED,
-                                "Checks the document of a policy without storing it, and names its first fault.")
+                                "Checks the document of a policy without storing it, and names its first fault or its unknown actions.")
                         .changingNothing()
                         .body(DOCUMENT, Field.flag("trust", "Checks it as the trust policy of a role."))
-                        .answers(EntityJson.CheckedPolicy.class, PolicyOperations::check),
+                        .answers(EntityJson.CheckedPolicy.class, request -> PolicyOperations.check(request, known.get())),
                 route(
                                 "CreatePolicy",
                                 "POST" + IN + "policies",

@@ -21,6 +21,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Revisions;
+import io.coffer.gateway.core.policy.KnownActions;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ final class PolicyOperations {
     }
 
     /** Applies the rules that storing the document would apply. */
-    static EntityJson.CheckedPolicy check(AdminRequest request) throws AdminException {
+    static EntityJson.CheckedPolicy check(AdminRequest request, KnownActions known) throws AdminException {
         String document = request.document("document");
         try {
             if (request.flag("trust")) {
@@ -78,9 +79,9 @@ final class PolicyOperations {
             } else {
                 EntityLimits.checkPolicy(document);
             }
-            return new EntityJson.CheckedPolicy(true, "");
+            return new EntityJson.CheckedPolicy(true, "", known.hints(document).stream().map(request.language()::sentences).toList());
         } catch (RequestException e) {
-            return new EntityJson.CheckedPolicy(false, String.valueOf(e.getMessage()));
+            return new EntityJson.CheckedPolicy(false, String.valueOf(e.getMessage()), List.of());
         }
     }
 
