@@ -1,8 +1,9 @@
-import { ActionIcon, Anchor, Button, Group, TextInput, Tooltip } from "@mantine/core";
+import { ActionIcon, Anchor, Button, Group, Tooltip } from "@mantine/core";
 import { TextCursorInput } from "lucide-react";
 import { type FormEvent, useState } from "react";
 import { Link, useNavigate } from "react-router";
 import { formerName, useBucket } from "../buckets/useBucket";
+import { KeyInput } from "../ui/nameInputs";
 import { Name } from "../ui/values";
 import { asFolder, nameOf, parentOf, visible } from "./names";
 import { useExplorerAt } from "./past";
@@ -39,27 +40,27 @@ export function PathBar({ bucket, prefix, folderAt }: Props & { folderAt: (prefi
 
 /** Opens a typed folder or file. With `onClose` it takes the focus, and Escape closes it. */
 export function PathForm({ bucket, prefix, onClose }: Props & { onClose?: () => void }) {
-  const [typed, setTyped] = useState(prefix);
+  const [key, setKey] = useState(prefix);
   const navigate = useNavigate();
   const explorerAt = useExplorerAt();
-  const url = `s3://${formerName(useBucket())}/`;
+  const top = formerName(useBucket());
   const go = async (event: FormEvent) => {
     event.preventDefault();
-    const key = typed.startsWith(url) ? typed.slice(url.length) : typed;
     const isFile = key !== asFolder(key) && (await head({ bucket, key }).catch(() => false));
     await navigate(explorerAt(isFile ? { prefix: parentOf(key), key } : { prefix: asFolder(key) }));
     onClose?.();
   };
   return (
-    <Group component="form" gap="xs" wrap="nowrap" flex={onClose && "1 1 260px"} onSubmit={go}>
-      <TextInput
+    <Group component="form" align="flex-start" gap="xs" wrap="nowrap" flex={onClose && "1 1 260px"} onSubmit={go}>
+      <KeyInput
+        bucket={top}
         flex={1}
         size="xs"
         aria-label={t.path}
         placeholder={t.pathExample}
         autoFocus={!!onClose}
-        value={typed}
-        onChange={(event) => setTyped(event.target.value)}
+        value={key}
+        onChange={setKey}
         onKeyDown={(event) => event.key === "Escape" && onClose?.()}
       />
       <Button type="submit" size="xs" variant="default">

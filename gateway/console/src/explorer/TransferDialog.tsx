@@ -1,7 +1,10 @@
 import { Checkbox, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
+import { LinkedNames } from "../sharing/LinkedNames";
+import { useRevocation } from "../sharing/useRevocation";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
+import { KeyInput } from "../ui/nameInputs";
 import { showDone } from "../ui/notices";
 import { common } from "../ui/texts";
 import { described } from "./deletions";
@@ -34,20 +37,30 @@ export function TransferDialog({ bucket, prefix, entries, move, onMoved, onClose
   const unchanged = toBucket === bucket && to === from;
   const impossible =
     unchanged || entries.some((entry) => entry.folder && hitsSource(transfer, newKey(transfer, entry.key)));
+  const nameless = to.startsWith("/") && !from.startsWith("/");
+  const links = useRevocation(bucket, move ? entries : []);
+  const isWritten = (key: string) =>
+    entries.some((entry) =>
+      entry.folder ? key.startsWith(newKey(transfer, entry.key)) : key === newKey(transfer, entry.key),
+    );
+  const finish = (whole: boolean) => {
+    if (whole && move) onMoved();
+    links.finish(whole);
+  };
   const done = move ? t.movedFiles : t.copiedFiles;
 
   const submit = async () => {
     if (file && file.size <= MAX_SINGLE_COPY) {
       await transferFile(transfer, file);
       showDone(done(1));
-      if (move) onMoved();
+      finish(true);
     } else {
       const running = runJob({
         title: move ? t.moving : t.copying,
         work: (job) => transferEntries(transfer, job),
         done,
       });
-      void running.then((whole) => whole && move && onMoved());
+      void running.then(finish);
     }
   };
   const command = entries.map(({ key, folder }) =>
@@ -65,22 +78,23 @@ export function TransferDialog({ bucket, prefix, entries, move, onMoved, onClose
       submit={
         move ? (single && toBucket === bucket && parentOf(to) === parentOf(from) ? t.rename : t.move) : common.copy
       }
-      disabled={impossible}
-      command={command}
+      disabled={impossible || nameless || links.isPending}
+      command={[...command, ...links.commands]}
       onSubmit={submit}
       onClose={onClose}
     >
-      <TextInput
+      <KeyInput
+        bucket={toBucket}
         label={single ? t.newPath : t.targetFolder}
         description={file ? t.newPathHint : t.targetFolderHint}
-        error={impossible && !unchanged && t.intoItself}
+        error={nameless ? t.leadingSlash : impossible && !unchanged && t.intoItself}
         data-autofocus
         value={path}
-        onChange={(event) => setPath(event.target.value)}
-        onFocus={({ target }) => {
+        onChange={setPath}
+        onFocusCapture={({ target }) => {
           if (single && path === from) {
             const ending = /(?<=[^/])\.[^./]*$|\/$/.exec(from)?.[0] ?? "";
-            target.setSelectionRange(parentOf(from).length, from.length - ending.length);
+            target.setSelectionRange(target.value.length - nameOf(from).length, target.value.length - ending.length);
           }
         }}
       />
@@ -91,6 +105,8 @@ export function TransferDialog({ bucket, prefix, entries, move, onMoved, onClose
         onChange={(event) => setToBucket(event.target.value.trim())}
       />
       <Checkbox label={t.overwrite} checked={overwrite} onChange={(event) => setOverwrite(event.target.checked)} />
+      {links.field}
+      {toBucket === bucket && !impossible && <LinkedNames bucket={bucket} isWritten={isWritten} />}
       <Text size="sm" c="dimmed">
         {t.transferNote}
       </Text>

@@ -1,5 +1,6 @@
 import { Text } from "@mantine/core";
 import { Finality } from "../recovery/Finality";
+import { useRevocation } from "../sharing/useRevocation";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
@@ -10,8 +11,8 @@ import { t } from "./texts";
 interface Props {
   bucket: string;
   entries: Entry[];
-  /** Begins the work, which goes on after the dialog has closed. */
-  start: () => unknown;
+  /** Begins the work, which goes on after the dialog has closed, and tells whether all of it succeeded. */
+  start: () => Promise<boolean>;
   onClose: () => void;
 }
 
@@ -34,37 +35,58 @@ function deleteListed(bucket: string, { key, folder }: Entry, versions: string):
 }
 
 export function DeleteDialog({ bucket, entries, versioning, start, onClose }: Props & { versioning?: string }) {
+  const links = useRevocation(bucket, entries);
+  const reversible = versioning === "Enabled";
   return (
     <FormDialog
       title={t.deleteTitle(described(entries, bucket))}
       submit={common.delete}
       destructive
-      confirmWith={hasFolder(entries) ? t.confirmation : undefined}
-      command={entries.map(({ key, folder }) => shell("aws s3 rm", `s3://${bucket}/${key}`, folder && "--recursive"))}
-      onSubmit={async () => void start()}
+      confirmWith={hasFolder(entries) && !reversible ? t.confirmation : undefined}
+      disabled={links.isPending}
+      command={[
+        ...entries.map(({ key, folder }) => shell("aws s3 rm", `s3://${bucket}/${key}`, folder && "--recursive")),
+        ...links.commands,
+      ]}
+      onSubmit={async () => void start().then(links.finish)}
       onClose={onClose}
     >
       {hasFolder(entries) && <Text>{t.foldersGoWhole}</Text>}
-      <Text>{versioning === undefined ? t.deleteUnknown : versioning ? t.deleteSuspended : t.deleteUnversioned}</Text>
-      <Finality bucket={bucket} otherwise={versioning === undefined ? t.finalUnlessVersioned : undefined} />
+      {reversible ? (
+        <Text>{t.versionsStay}</Text>
+      ) : (
+        <>
+          <Text>
+            {versioning === undefined ? t.deleteUnknown : versioning ? t.deleteSuspended : t.deleteUnversioned}
+          </Text>
+          <Finality bucket={bucket} otherwise={versioning === undefined ? t.finalUnlessVersioned : undefined} />
+        </>
+      )}
+      {links.field}
     </FormDialog>
   );
 }
 
 export function PurgeDialog({ bucket, entries, start, onClose }: Props) {
+  const links = useRevocation(bucket, entries);
   return (
     <FormDialog
       title={t.purgeTitle(described(entries, bucket))}
       submit={t.deletePermanently}
       destructive
       confirmWith={t.confirmation}
-      command={entries.map((entry) => deleteListed(bucket, entry, "[Versions, DeleteMarkers][]"))}
-      onSubmit={async () => void start()}
+      disabled={links.isPending}
+      command={[
+        ...entries.map((entry) => deleteListed(bucket, entry, "[Versions, DeleteMarkers][]")),
+        ...links.commands,
+      ]}
+      onSubmit={async () => void start().then(links.finish)}
       onClose={onClose}
     >
       {hasFolder(entries) && <Text>{t.foldersGoWhole}</Text>}
       <Text>{t.purgeText}</Text>
       <Finality bucket={bucket} />
+      {links.field}
     </FormDialog>
   );
 }

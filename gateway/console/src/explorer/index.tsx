@@ -1,14 +1,14 @@
-import { Group, Paper, Stack } from "@mantine/core";
+import { Button, Group, Paper, Stack } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { FolderLock, FolderOpen, SearchX } from "lucide-react";
 import { useEffect, useRef } from "react";
-import { useSearchParams } from "react-router";
+import { Link, useSearchParams } from "react-router";
 import { isRefusal } from "../api/http";
 import { useBucket } from "../buckets/useBucket";
 import { usePermissions } from "../session/usePermissions";
 import { DataTable } from "../ui/DataTable";
 import { Empty } from "../ui/Empty";
-import { useParameter } from "../ui/useParameter";
+import { address, useParameter } from "../ui/useParameter";
 import { Leftovers } from "../uploads/Leftovers";
 import { DropArea, UploadButton } from "../uploads/UploadControls";
 import { Coverage } from "./Coverage";
@@ -18,6 +18,7 @@ import { Viewer } from "./details/Viewer";
 import { asFolder } from "./names";
 import { PathBar, PathForm } from "./PathBar";
 import { useExplorerAt, usePast } from "./past";
+import { searchTerm } from "./spellings";
 import type { Entry } from "./store/listing";
 import { Filters, FolderButtons, PastButtons, SelectionBar } from "./Toolbars";
 import { t } from "./texts";
@@ -43,10 +44,10 @@ function Folder({ bucket, prefix, can }: { bucket: string; prefix: string; can: 
   const [large, setLarge] = useParameter("large");
   const [sort] = useParameter("sort");
   const [deleted] = useParameter("deleted");
-  const [search] = useDebouncedValue(useParameter("search")[0], TYPING_MILLIS);
+  const [search] = useDebouncedValue(searchTerm(useParameter("search")[0]), TYPING_MILLIS);
 
   const withDeleted = deleted !== "" && !past;
-  const listing = useListing(bucket, prefix + search, withDeleted);
+  const listing = useListing(bucket, prefix, search, withDeleted);
   const selection = useSelection(listing.rows.items);
   const onRemoved = useLatest((entries: Entry[], removed: boolean) => {
     listing.setRemoved(entries, removed);
@@ -61,7 +62,18 @@ function Folder({ bucket, prefix, can }: { bucket: string; prefix: string; can: 
   const addressOf = ({ key, folder }: Entry) =>
     folder ? folderAt(key) : explorerAt({ ...Object.fromEntries(parameters), key });
   const empty = search ? (
-    <Empty icon={SearchX} title={t.noMatch} text={t.noMatchText} />
+    <Empty icon={SearchX} title={t.noMatch} text={t.noMatchText}>
+      {!past && (
+        <Button
+          component={Link}
+          to={address(`/buckets/${encodeURIComponent(bucket)}/search`, { name: search, prefix, sort: "key" })}
+          size="xs"
+          variant="default"
+        >
+          {t.searchEverywhere}
+        </Button>
+      )}
+    </Empty>
   ) : past ? (
     <Empty icon={FolderOpen} title={t.emptyThen} />
   ) : (

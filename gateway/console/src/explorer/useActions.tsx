@@ -1,7 +1,9 @@
 import { Menu } from "@mantine/core";
 import { ArchiveRestore, Copy, Download, FolderInput, Link, type LucideIcon, Shredder, Trash2 } from "lucide-react";
 import { useState } from "react";
+import { queries } from "../api/queries";
 import { usePermissions } from "../session/usePermissions";
+import { currentLinks, linksInto } from "../sharing/links";
 import { ShareDialog } from "../sharing/ShareDialog";
 import { useDialog } from "../ui/Dialog";
 import { showFailure } from "../ui/notices";
@@ -9,7 +11,7 @@ import { common } from "../ui/texts";
 import { DeleteDialog, PurgeDialog, RestoreDialog } from "./deletions";
 import { runJob } from "./job";
 import { usePast } from "./past";
-import { deleteEntries, purgeEntries, removeMarkers, restoreEntries, type Target } from "./store/deleting";
+import { deleteEntries, purgeEntries, restoreEntries, type Target, undoDeletion } from "./store/deleting";
 import { downloadArchive, downloadFile } from "./store/downloads";
 import type { Entry } from "./store/listing";
 import { versioningOf } from "./store/objects";
@@ -60,27 +62,28 @@ export function useActions({ bucket, prefix, withDeleted, can, onRemoved }: Opti
   const removeNow = async (entries: Entry[], reversible: boolean) => {
     const markers: Target[] = [];
     const undo = async () => {
-      await runJob({ title: t.restoring, work: (job) => removeMarkers(bucket, markers, job), done: t.restoredFiles });
-      onRemoved(entries, false);
+      const work = undoDeletion.bind(null, bucket, entries, markers);
+      if (await runJob({ title: t.restoring, work, done: t.restoredFiles })) onRemoved(entries, false);
     };
     const whole = await runJob({
       title: t.deleting,
       work: (job) => deleteEntries(bucket, entries, job, reversible ? markers : undefined),
       done: reversible ? t.deletedKeepingVersions : t.deletedFiles,
-      undo: reversible && can("s3:DeleteObjectVersion") ? undo : undefined,
+      undo: reversible && mayDeleteVersions ? undo : undefined,
     });
     if (whole) onRemoved(entries, true);
+    return whole;
   };
 
-  /** The state of versioning is read at this moment, because it decides whether a deletion needs a question. */
+  /** Versioning and the links are read at this moment, because they decide whether a deletion needs a question. */
   const removeOrAsk = async (entries: Entry[]) => {
-    const versioning = await versioningOf(bucket);
-    if (versioning === "Enabled") return removeNow(entries, true);
-    const start = () => removeNow(entries, false);
+    const [versioning, links] = await Promise.all([versioningOf(bucket), queries.fetchQuery(currentLinks(bucket))]);
+    const start = () => removeNow(entries, versioning === "Enabled");
+    if (versioning === "Enabled" && linksInto(links, entries).length === 0) return start();
     open((close) => <DeleteDialog {...{ bucket, entries, versioning, start }} onClose={close} />);
   };
 
-  /** A second click would add a second delete marker, which Undo does not remove. */
+  /** A second click would add a second delete marker. */
   const remove = async (entries: Entry[]) => {
     const others = entries.filter(({ key }) => !removing.has(key));
     if (others.length === 0) return;
@@ -95,7 +98,9 @@ export function useActions({ bucket, prefix, withDeleted, can, onRemoved }: Opti
   const purge = (entries: Entry[]) => {
     const start = async () => {
       const work = purgeEntries.bind(null, bucket, entries);
-      if (await runJob({ title: t.deleting, work, done: t.deletedVersions })) onRemoved(entries, true);
+      const whole = await runJob({ title: t.deleting, work, done: t.deletedVersions });
+      if (whole) onRemoved(entries, true);
+      return whole;
     };
     open((close) => <PurgeDialog {...{ bucket, entries, start }} onClose={close} />);
   };

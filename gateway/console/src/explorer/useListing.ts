@@ -1,8 +1,9 @@
 import { useEffect, useMemo, useState } from "react";
-import { queries, type Rows, usePages } from "../api/queries";
+import { type Page, queries, type Rows, usePages } from "../api/queries";
 import { common } from "../ui/texts";
 import { useParameter } from "../ui/useParameter";
 import { inOrder } from "../ui/useSorted";
+import { inEverySpelling } from "./spellings";
 import { type Entry, listFolder, pagesOf } from "./store/listing";
 import { t } from "./texts";
 
@@ -24,6 +25,8 @@ const ORDERS = [
 
 type Order = (typeof ORDERS)[number];
 
+type FetchPage = (after: string | undefined, signal: AbortSignal) => Promise<Page<Entry>>;
+
 export interface Scan {
   state: "running" | "stopped" | "complete";
   seen: number;
@@ -38,19 +41,17 @@ const MAX_RELOADED_PAGES = 3;
 
 export type Listing = ReturnType<typeof useListing>;
 
-/** The rows under a prefix. S3 lists only by name, so another order covers the loaded rows, or else the result of a scan. */
-export function useListing(bucket: string, prefix: string, withDeleted: boolean) {
+/** The rows of a folder that begin with a text. S3 lists only by name, so another order covers the loaded rows, or else the result of a scan. */
+export function useListing(bucket: string, prefix: string, search: string, withDeleted: boolean) {
   const [sort, setSort] = useParameter("sort");
   const order = ORDERS.find(({ id }) => id === sort) ?? BY_NAME;
   const toggle = ({ title }: { title: string }) =>
     setSort(ORDERS.find((other) => other.title === title && other !== order)?.id ?? "");
-  const queryKey = ["objects", bucket, "list", prefix, withDeleted];
-  const pages = usePages(
-    queryKey,
-    (after, signal) => listFolder(bucket, prefix, withDeleted, after, signal),
-    MAX_RELOADED_PAGES,
-  );
-  const { scan, ...scanning } = useScan(bucket, prefix, withDeleted, order);
+  const queryKey = ["objects", bucket, "list", prefix + search, withDeleted];
+  const fetchPage: FetchPage = (position, signal) =>
+    inEverySpelling(search, position, (start, after) => listFolder(bucket, prefix + start, withDeleted, after, signal));
+  const pages = usePages(queryKey, fetchPage, MAX_RELOADED_PAGES);
+  const { scan, ...scanning } = useScan(queryKey, fetchPage, order);
   const [gone, setGone] = useState<ReadonlySet<string>>(new Set());
   const frozen = pages.frozen || scan !== undefined;
   const complete = !pages.loadMore;
@@ -85,10 +86,10 @@ export function useListing(bucket: string, prefix: string, withDeleted: boolean)
 }
 
 /** Reads a whole folder, and keeps only its first files in the given order. A change of the view ends it. */
-function useScan(bucket: string, prefix: string, withDeleted: boolean, order: Order) {
+function useScan(listed: unknown[], fetchPage: FetchPage, order: Order) {
   const [scan, setScan] = useState<Scan>();
   const [stopper, setStopper] = useState<AbortController>();
-  const view = JSON.stringify([bucket, prefix, withDeleted, order.id]);
+  const view = JSON.stringify([listed, order.id]);
   const [scannedView, setScannedView] = useState(view);
   const forgetScan = () => {
     setScan(undefined);
@@ -108,7 +109,7 @@ function useScan(bucket: string, prefix: string, withDeleted: boolean, order: Or
     setStopper(controller);
     setScan({ state: "running", seen, best });
     try {
-      for await (const page of pagesOf((after) => listFolder(bucket, prefix, withDeleted, after, signal))) {
+      for await (const page of pagesOf((after) => fetchPage(after, signal))) {
         const files = page.filter((entry) => !entry.folder);
         seen += files.length;
         best = inOrder([...best, ...files], order.sortBy, order.descending).slice(0, KEPT_BY_SCAN);

@@ -5,7 +5,7 @@ import { OnOff } from "../bucket-settings/SettingCard";
 import { useBucket } from "../buckets/useBucket";
 import { usePermissions } from "../session/usePermissions";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { t } from "./texts";
@@ -51,6 +51,7 @@ export function IndexCard() {
       </FormDialog>
     ));
   const on = ["building", "ready"].includes(query.data?.state ?? "");
+  useRequestedAction("index", () => on || ask("enable"), query.data !== undefined);
   const verbs = on ? (["rebuild", "disable"] as const) : (["enable"] as const);
   const actions =
     can.manage("EnableSearchIndex") &&

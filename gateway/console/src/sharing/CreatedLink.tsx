@@ -7,6 +7,7 @@ import { exactTime } from "../language/format";
 import { copyText, Snippet } from "../ui/Command";
 import { Dialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
+import { linksAddress } from "./links";
 import { t } from "./texts";
 
 interface Props {
@@ -39,13 +40,7 @@ export function CreatedLink({ title, bucket, link, onClose }: Props) {
         </Alert>
       )}
       <Group gap="xs">
-        <Anchor
-          component={Link}
-          to={`/buckets/${encodeURIComponent(bucket)}/links`}
-          onClick={onClose}
-          size="sm"
-          mr="auto"
-        >
+        <Anchor component={Link} to={linksAddress(bucket)} onClick={onClose} size="sm" mr="auto">
           {t.allLinks}
         </Anchor>
         <Button variant="default" onClick={onClose}>

@@ -1,12 +1,12 @@
-import { Alert, Checkbox, NativeSelect, PasswordInput, Skeleton, Stack, Text, TextInput } from "@mantine/core";
+import { Alert, Checkbox, NativeSelect, PasswordInput, Skeleton, Stack, Text } from "@mantine/core";
 import { Info, TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { usePermissions } from "../session/usePermissions";
 import { Snippet, shell } from "../ui/Command";
-import { clockChangeNote } from "../ui/clockChange";
 import { FormDialog } from "../ui/Dialog";
+import { MomentInput } from "../ui/timeInputs";
 import { useForm } from "../ui/useForm";
 import { CreatedLink } from "./CreatedLink";
 import { t } from "./texts";
@@ -40,7 +40,7 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
     ? can.known && !can("s3:PutBucketPolicy") && t.askOwner
     : delivery.data?.effectivePolicy === "off" && delivery.data.why;
   const password = isPublic ? "" : typed;
-  const expires = life === "custom" ? (new Date(end).toJSON() ?? "") : life;
+  const expires = life === "custom" ? end : life;
   const create = async () => {
     if (isOff) {
       await admin.PUT("/v1/buckets/{bucket}/policy/{policy}", { params: { path: { bucket, policy: "signed" } } });
@@ -82,12 +82,11 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
         data-autofocus
       />
       {life === "custom" && (
-        <TextInput
-          type="datetime-local"
+        <MomentInput
           label={t.expires}
-          description={clockChangeNote(end)}
           required
-          {...form.text("end")}
+          error={Date.parse(end) <= Date.now() && t.notFuture}
+          {...form.value("end")}
         />
       )}
       {!isPublic && (

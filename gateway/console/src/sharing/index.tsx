@@ -1,7 +1,7 @@
-import { Alert, Button, Group, Menu, Text } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
+import { Alert, Anchor, Button, Group, Menu, Text } from "@mantine/core";
 import { File, Folder, Link2, Link2Off, TriangleAlert } from "lucide-react";
-import { admin, answer, type Schema, useAdmin } from "../api/admin";
+import { Link } from "react-router";
+import { admin, answer, useAdmin } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { usePages } from "../api/queries";
 import { useBucket } from "../buckets/useBucket";
@@ -12,15 +12,14 @@ import { textColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
-import { Failure } from "../ui/Failure";
+import { act } from "../ui/notices";
 import { menuColumn } from "../ui/RowMenu";
 import { Name } from "../ui/values";
 import { CreatedLink } from "./CreatedLink";
+import { listLinks, revokeLink, type ShownLink } from "./links";
 import { ShareDialog } from "./ShareDialog";
 import { origin, SigningKeys } from "./SigningKeys";
 import { t } from "./texts";
-
-type ShownLink = Schema["ShownLink"];
 
 const nameOf = ({ key, prefix }: ShownLink) => key || (prefix === "/" ? t.wholeBucket : prefix);
 
@@ -43,19 +42,6 @@ const columns: Column<ShownLink>[] = [
   timeColumn(t.expires, (link) => link.expires, { width: 130, wideOnly: false }),
 ];
 
-/** The newest come first. A bucket has at most a thousand links, which fit into one page. */
-async function listLinks(bucket: string, after: string | undefined, signal: AbortSignal) {
-  const params = { path: { bucket }, query: { after, limit: 1000 } };
-  try {
-    const { items, next } = await answer(admin.GET("/v1/buckets/{bucket}/delivery/links", { params, signal }));
-    return { items: items.toSorted((one, other) => Date.parse(other.created) - Date.parse(one.created)), next };
-  } catch (error) {
-    // A person who may see only their own links is refused while they have none.
-    if (isRefusal(error, "AccessDenied")) return { items: [], next: null };
-    throw error;
-  }
-}
-
 /** The tab with a bucket's links. */
 export default function Sharing() {
   const bucket = useBucket();
@@ -64,16 +50,14 @@ export default function Sharing() {
   const { data: delivery, error } = useAdmin("get", "/v1/buckets/{bucket}/delivery", { params: { path: { bucket } } });
   const can = usePermissions(bucket, "");
   const { sender } = useSession();
-  const reveal = useMutation({
-    mutationFn: async (link: ShownLink) => {
-      const params = { path: { bucket, link: link.id } };
-      const made = await answer(admin.POST("/v1/buckets/{bucket}/delivery/links/{link}/reveal", { params }));
-      open((close) => <CreatedLink title={nameOf(link)} bucket={bucket} link={{ ...link, ...made }} onClose={close} />);
-    },
-  });
+  const reveal = async (link: ShownLink) => {
+    const params = { path: { bucket, link: link.id } };
+    const made = await answer(admin.POST("/v1/buckets/{bucket}/delivery/links/{link}/reveal", { params }));
+    open((close) => <CreatedLink title={nameOf(link)} bucket={bucket} link={{ ...link, ...made }} onClose={close} />);
+  };
   const menu = menuColumn(nameOf, (link: ShownLink) => (
     <>
-      <Menu.Item leftSection={<Link2 />} onClick={() => reveal.mutate(link)}>
+      <Menu.Item leftSection={<Link2 />} onClick={() => act(() => reveal(link))}>
         {t.showLink}
       </Menu.Item>
       <Menu.Item
@@ -105,10 +89,14 @@ export default function Sharing() {
       </Group>
       {delivery?.effectivePolicy === "off" && Boolean(links.items?.length) && (
         <Alert color="yellow" icon={<TriangleAlert />}>
-          {t.linksAreOff} {delivery.why}
+          {t.linksAreOff} {delivery.why}{" "}
+          {can("s3:PutBucketPolicy") && (
+            <Anchor component={Link} to={`/buckets/${encodeURIComponent(bucket)}/settings`} inherit underline="always">
+              {t.openSettings}
+            </Anchor>
+          )}
         </Alert>
       )}
-      {reveal.error && <Failure error={reveal.error} />}
       <DataTable
         label={t.links}
         rows={links}
@@ -123,13 +111,12 @@ export default function Sharing() {
 }
 
 function RevokeDialog({ bucket, link, onClose }: { bucket: string; link: ShownLink; onClose: () => void }) {
-  const params = { path: { bucket, link: link.id } };
   return (
     <FormDialog
       title={t.revokeLinkTo(nameOf(link))}
       submit={t.revoke}
       destructive
-      onSubmit={() => admin.DELETE("/v1/buckets/{bucket}/delivery/links/{link}", { params })}
+      onSubmit={() => revokeLink(bucket, link.id)}
       onClose={onClose}
       command={shell("coffer admin delivery revoke", bucket, link.id)}
     >

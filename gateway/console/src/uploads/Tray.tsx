@@ -2,11 +2,14 @@ import { Alert, Button, Group, Paper, Progress, Stack, Text } from "@mantine/cor
 import { ChevronDown, ChevronUp, Pause, Play, TriangleAlert, X } from "lucide-react";
 import { useState } from "react";
 import { bytes, duration } from "../language/format";
+import { Finality } from "../recovery/Finality";
+import { LinkedNames } from "../sharing/LinkedNames";
 import { common } from "../ui/texts";
 import { cancelAll, clear, decide, mayRetry, pause, queue, resume, retry } from "./queue";
 import { IconButton, TrayRow } from "./TrayRow";
 import { t } from "./texts";
 import { showTray } from "./UploadTray";
+import type { Status } from "./upload";
 import { type Summary, useSummary } from "./useSummary";
 import "./uploads.css";
 
@@ -30,6 +33,14 @@ function detailsOf({ count, busy, paused, delayed, total, left, bytesPerSecond }
   ]
     .filter(Boolean)
     .join(" · ");
+}
+
+function keysByBucket(statuses: Status[]): Map<string, Set<string>> {
+  const keys = new Map<string, Set<string>>();
+  for (const { batch, key, status } of queue.uploads) {
+    if (statuses.includes(status)) keys.set(batch.bucket, (keys.get(batch.bucket) ?? new Set<string>()).add(key));
+  }
+  return keys;
 }
 
 function close() {
@@ -92,6 +103,14 @@ export function Tray() {
             </Button>
           )}
         </Group>
+        {queue.uploads.some(({ fromFolderDialog }) => fromFolderDialog) && (
+          <Text size="xs" c="dimmed">
+            {t.withoutEmptyFolders}
+          </Text>
+        )}
+        {[...keysByBucket(["exists", "waiting", "running", "done"])].map(([bucket, keys]) => (
+          <LinkedNames key={bucket} bucket={bucket} isWritten={(key) => keys.has(key)} />
+        ))}
         {count("exists") > 0 && <Question existing={count("exists")} busy={busy} />}
       </Stack>
       {open && rows.length > 0 && (
@@ -119,9 +138,10 @@ export function Tray() {
 function Question({ existing, busy }: { existing: number; busy: boolean }) {
   return (
     <Alert color="yellow" icon={<TriangleAlert />} title={t.exist(existing)} p="sm">
-      <Text size="sm">
-        {t.replacingLoses} {busy && t.appliesToRest}
-      </Text>
+      {[...keysByBucket(["exists"]).keys()].map((bucket) => (
+        <Finality key={bucket} bucket={bucket} otherwise={t.replacingLoses} />
+      ))}
+      {busy && <Text>{t.appliesToRest}</Text>}
       <Group gap="xs" mt="xs">
         <Button size="xs" color="red" onClick={() => decide("replace")}>
           {t.replace}

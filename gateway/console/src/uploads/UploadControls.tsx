@@ -47,6 +47,7 @@ export function UploadButton(folder: Folder) {
           <Menu.Item leftSection={<FolderUp />} onClick={() => directory.current?.click()}>
             {t.folder}
           </Menu.Item>
+          <Menu.Label maw={240}>{t.withoutEmptyFolders}</Menu.Label>
         </Menu.Dropdown>
       </Menu>
       <input ref={files} type="file" hidden multiple onChange={take} />

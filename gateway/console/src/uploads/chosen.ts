@@ -4,12 +4,18 @@ export interface Chosen {
   file: File;
   /** Why the browser could not open it. */
   error?: unknown;
+  /** The browser's dialog for a folder reports only files, so empty folders are missing. */
+  fromFolderDialog?: boolean;
 }
 
 export type Choice = Iterable<Chosen> | AsyncIterable<Chosen>;
 
 export function picked(files: FileList): Choice {
-  return [...files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
+  return [...files].map((file) => ({
+    path: file.webkitRelativePath || file.name,
+    file,
+    fromFolderDialog: !!file.webkitRelativePath,
+  }));
 }
 
 /** The dropped files and the content of the dropped folders. Call it during the event, which alone can read them. */

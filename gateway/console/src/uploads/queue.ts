@@ -50,9 +50,18 @@ export async function enqueue(holder: string, bucket: string, prefix: string, ch
   queue.reading.add(batch);
   if (await keepsVersions(bucket)) batch.existing = "replace";
   let rested = performance.now();
-  for await (const { path, file, error } of chosen) {
+  for await (const { path, file, error, fromFolderDialog } of chosen) {
     if (!queue.reading.has(batch)) return;
-    const upload = { id: ++lastId, batch, key: prefix + path, file, size: file.size, sent: 0, delayed: 0 };
+    const upload = {
+      id: ++lastId,
+      batch,
+      key: prefix + path,
+      file,
+      size: file.size,
+      sent: 0,
+      delayed: 0,
+      fromFolderDialog,
+    };
     if (error) queue.uploads.push({ ...upload, status: "failed", error: new Error(t.unreadable), unopened: true });
     else queue.uploads.push({ ...upload, status: "waiting" });
     startWaiting();

@@ -29,6 +29,7 @@ export interface Upload {
   readonly size: number;
   /** The browser could not open it, so `file` is empty and must not be sent. */
   readonly unopened?: boolean;
+  readonly fromFolderDialog?: boolean;
   status: Status;
   sent: number;
   /** The number of its requests that wait to be repeated. */

@@ -1,4 +1,4 @@
-import { Checkbox, NativeSelect, Radio, SimpleGrid, Stack, Switch, TextInput } from "@mantine/core";
+import { Checkbox, NativeSelect, Radio, SimpleGrid, Stack, Switch } from "@mantine/core";
 import { useState } from "react";
 import { isRefusal } from "../../api/http";
 import { type Condition, NONE, type Revised, revisionOf } from "../../api/revisions";
@@ -7,10 +7,10 @@ import { child, text, toXml } from "../../api/xml";
 import { exactTime } from "../../language/format";
 import { CountInput } from "../../ui/amountInputs";
 import { shell } from "../../ui/Command";
-import { clockChangeNote } from "../../ui/clockChange";
 import { act, showFailure } from "../../ui/notices";
 import { RevisedDialog } from "../../ui/RevisedDialog";
 import { common } from "../../ui/texts";
+import { MomentInput } from "../../ui/timeInputs";
 import { Facts } from "../../ui/values";
 import { type Place, useHasObjectLock } from "../store/objects";
 import { t } from "../texts";
@@ -110,11 +110,6 @@ export function Lock({ place, file, open, can }: PartProps) {
   );
 }
 
-/** The value of a field for a local date and time. */
-function localTime(moment: number): string {
-  return new Date(moment - new Date(moment).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-}
-
 interface DialogProps {
   version: Place;
   stored: Revised<Retention | undefined>;
@@ -142,6 +137,7 @@ function RetentionDialog({ version, stored, can, onClose }: DialogProps) {
   };
   const retention = mode === "NONE" ? {} : wanted;
   const final = before && (before.mode === "COMPLIANCE" || !can("s3:BypassGovernanceRetention"));
+  const earliest = final ? before.until : Date.now();
   const { bucket, key, versionId } = version;
   const save = (condition: Condition) =>
     s3({
@@ -216,15 +212,13 @@ function RetentionDialog({ version, stored, can, onClose }: DialogProps) {
         </SimpleGrid>
       )}
       {mode !== "NONE" && (
-        <TextInput
-          type="datetime-local"
+        <MomentInput
           label={optional ? t.atLeastUntil : t.retainUntil}
-          description={clockChangeNote(typed ?? "")}
           required={!optional}
           data-autofocus
-          min={localTime(final ? before.until : Date.now())}
-          value={typed ?? (known ? localTime(until) : "")}
-          onChange={(event) => setTyped(event.target.value)}
+          error={until < earliest && t.notBefore(exactTime(earliest))}
+          value={typed ?? wanted.RetainUntilDate ?? ""}
+          onChange={setTyped}
         />
       )}
       {before && !final && (

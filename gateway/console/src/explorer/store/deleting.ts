@@ -2,6 +2,7 @@ import { isRefusal, Refusal } from "../../api/http";
 import { permissionFor, s3, s3Xml } from "../../api/s3";
 import { children, text, toXml } from "../../api/xml";
 import type { Job } from "../job";
+import { t } from "../texts";
 import { type Entry, filesOf, versionsOf } from "./listing";
 
 export interface Target {
@@ -67,15 +68,17 @@ export async function deleteEntries(bucket: string, entries: Entry[], job: Job, 
   }
 }
 
-export async function removeMarkers(bucket: string, markers: Target[], job: Job) {
-  for (let start = 0; start < markers.length; start += BATCH) {
-    job.signal.throwIfAborted();
-    job.succeeded((await deleteAll(bucket, markers.slice(start, start + BATCH), job.failed)).length);
-  }
+/** Brings back the files that these markers still hide. Any other has been replaced, restored or purged since. */
+export async function undoDeletion(bucket: string, entries: Entry[], markers: Target[], job: Job) {
+  const open = new Map(markers.map(({ key, versionId }) => [key, versionId]));
+  await restoreEntries(bucket, entries, job, (hiding) =>
+    hiding.some(({ key, versionId }) => open.get(key) === versionId && open.delete(key)),
+  );
+  for (const key of open.keys()) job.failed(key, new Error(t.changedMeanwhile));
 }
 
-/** Removes the delete markers that hide the newest version of each file. */
-export async function restoreEntries(bucket: string, entries: Entry[], job: Job) {
+/** Removes the delete markers that hide the newest version of each file. A file counts once all of them are gone. */
+export async function restoreEntries(bucket: string, entries: Entry[], job: Job, wanted = (_: Target[]) => true) {
   let hiding: Target[] = [];
   for await (const versions of versionsOf(bucket, entries, job.signal)) {
     const markers: Target[][] = [];
@@ -84,8 +87,12 @@ export async function restoreEntries(bucket: string, entries: Entry[], job: Job)
       if (!version.deleted) markers.push(hiding.splice(0));
       else if (version.latest || hiding.length) hiding.push(version);
     }
-    const removed = await deleteAll(bucket, markers.flat(), job.failed);
-    job.succeeded(new Set(removed.map(({ key }) => key)).size);
+    const hidden = new Set<string>();
+    const removed = await deleteAll(bucket, markers.filter(wanted).flat(), (key, error) => {
+      if (!hidden.has(key)) job.failed(key, error);
+      hidden.add(key);
+    });
+    job.succeeded(new Set(removed.map(({ key }) => key).filter((key) => !hidden.has(key))).size);
   }
 }
 

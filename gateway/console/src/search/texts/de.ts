@@ -23,8 +23,8 @@ export const de: typeof en = {
   noResults: "Keine Datei erfüllt alle Bedingungen",
   noResultsText:
     "Bei Tags und den Werten von Metadaten zählt die Groß- und Kleinschreibung. Gelöschte Dateien und ältere Versionen werden nicht durchsucht.",
-  noIndex:
-    "Dieser Bucket hat keinen Suchindex, daher liest eine Suche den Eintrag jeder Datei. Schalten Sie den Index unter Einstellungen ein.",
+  noIndex: "Dieser Bucket hat keinen Suchindex, daher liest eine Suche den Eintrag jeder Datei.",
+  switchIndexOn: "Index einschalten",
   indexIncomplete: "Der Suchindex wird aufgebaut. Bis dahin liest eine Suche den Eintrag jeder Datei.",
 
   index: "Suchindex",

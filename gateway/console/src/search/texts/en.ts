@@ -22,7 +22,8 @@ export const en = {
   noResults: "No file meets all conditions",
   noResultsText:
     "Tags and the values of metadata are case-sensitive. Deleted files and older versions are not searched.",
-  noIndex: "This bucket has no search index, so a search reads every file's entry. Switch the index on under Settings.",
+  noIndex: "This bucket has no search index, so a search reads every file's entry.",
+  switchIndexOn: "Switch the index on",
   indexIncomplete: "The search index is being built. Until then, a search reads every file's entry.",
 
   index: "Search index",

@@ -1,10 +1,11 @@
+import { count, plural } from "../../language/format";
 import type { en } from "./en";
 
 export const de: typeof en = {
   share: (name) => `${name} teilen`,
   shareBucket: (name) => `Den ganzen Bucket ${name} teilen`,
   shareWholeBucket: "Ganzen Bucket teilen",
-  fileAudience: "Wer den Link hat, kann die aktuelle Version dieser Datei ohne Anmeldung herunterladen.",
+  fileAudience: "Wer den Link hat, kann diese Datei und jede spätere gleichen Namens ohne Anmeldung herunterladen.",
   folderAudience: "Wer den Link hat, kann alle Dateien dieses Ordners ohne Anmeldung herunterladen, auch künftige.",
   bucketAudience: "Wer den Link hat, kann alle Dateien dieses Buckets ohne Anmeldung herunterladen, auch künftige.",
   validFor: "Gültigkeit",
@@ -52,6 +53,13 @@ export const de: typeof en = {
   revokeLinkTo: (name) => `Link widerrufen: ${name}`,
   revokeText:
     "Der Link wird für alle ungültig und lässt sich nicht wiederherstellen. Die Dateien und andere Links bleiben.",
+  revokeAlso: (n) => `Auch ${plural(n, "Link", "Links")} widerrufen`,
+  revokeAlsoHint: "Ein Link, der bleibt, öffnet jede spätere Datei gleichen Namens. Ein Widerruf ist endgültig.",
+  revoked: (n) => `${plural(n, "Link", "Links")} widerrufen.`,
+  linkedNames: (name, others) =>
+    `„${name}“${others ? ` und ${count(others)} weitere sind` : " ist"} geteilt. Wer den früheren Link hat, erhält die neue Datei.`,
+  openSettings: "Einstellungen öffnen",
+  notFuture: "Geben Sie einen Zeitpunkt in der Zukunft ein.",
   cachesKeep: "Ein CDN kann seine Kopien bis zum ursprünglichen Ablauf des Links ausliefern.",
   worksUntil: (end: string) => `Der Link gilt bis ${end}.`,
   sendPassword: "Senden Sie das Passwort getrennt.",

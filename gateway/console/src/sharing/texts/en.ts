@@ -1,8 +1,10 @@
+import { count, plural } from "../../language/format";
+
 export const en = {
   share: (name: string) => `Share ${name}`,
   shareBucket: (name: string) => `Share the whole bucket ${name}`,
   shareWholeBucket: "Share the whole bucket",
-  fileAudience: "Anyone with the link can download the current version of this file, without signing in.",
+  fileAudience: "Anyone with the link can download this file, and any later one of its name, without signing in.",
   folderAudience:
     "Anyone with the link can download all files in this folder, including future ones, without signing in.",
   bucketAudience:
@@ -42,6 +44,13 @@ export const en = {
   revoke: "Revoke",
   revokeLinkTo: (name: string) => `Revoke the link: ${name}`,
   revokeText: "The link stops working for everyone, and cannot be restored. The files and other links stay.",
+  revokeAlso: (n: number) => `Also revoke ${plural(n, "link", "links")}`,
+  revokeAlsoHint: "A link that stays opens any later file of the same name. A revoked link cannot be restored.",
+  revoked: (n: number) => `Revoked ${plural(n, "link", "links")}.`,
+  linkedNames: (name: string, others: number) =>
+    `“${name}”${others ? ` and ${count(others)} more are` : " is"} shared. Anyone with the earlier link gets the new file.`,
+  openSettings: "Open the settings",
+  notFuture: "Enter a time in the future.",
   cachesKeep: "A CDN may serve its cached copies until the link would have expired.",
   worksUntil: (end: string) => `The link works until ${end}.`,
   sendPassword: "Send the password separately.",

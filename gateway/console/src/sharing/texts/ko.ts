@@ -1,10 +1,12 @@
+import { count } from "../../language/format";
 import type { en } from "./en";
 
 export const ko: typeof en = {
   share: (name) => `${name} 공유`,
   shareBucket: (name) => `${name} 버킷 전체 공유`,
   shareWholeBucket: "버킷 전체 공유",
-  fileAudience: "링크가 있는 사람은 누구나 로그인하지 않고 이 파일의 현재 버전을 다운로드할 수 있습니다.",
+  fileAudience:
+    "링크가 있는 사람은 누구나 로그인하지 않고 이 파일과 나중에 같은 이름으로 저장되는 파일을 다운로드할 수 있습니다.",
   folderAudience:
     "링크가 있는 사람은 누구나 로그인하지 않고 이 폴더의 모든 파일을 다운로드할 수 있습니다. 앞으로 추가되는 파일도 포함됩니다.",
   bucketAudience:
@@ -44,6 +46,13 @@ export const ko: typeof en = {
   revoke: "해지",
   revokeLinkTo: (name) => `링크 해지: ${name}`,
   revokeText: "이 링크는 누구에게도 작동하지 않게 되며 복원할 수 없습니다. 파일과 다른 링크는 그대로 유지됩니다.",
+  revokeAlso: (n) => `링크 ${count(n)}개도 해지`,
+  revokeAlsoHint: "남겨 둔 링크는 나중에 같은 이름으로 저장되는 파일도 엽니다. 해지한 링크는 복원할 수 없습니다.",
+  revoked: (n) => `링크 ${count(n)}개를 해지했습니다.`,
+  linkedNames: (name, others) =>
+    `“${name}”${others ? ` 외 ${count(others)}개` : ""} 파일은 공유되어 있습니다. 이전 링크가 있는 사람은 새 파일을 받게 됩니다.`,
+  openSettings: "설정 열기",
+  notFuture: "미래의 시각을 입력하세요.",
   cachesKeep: "CDN은 원래 만료 시각까지 캐시된 사본을 제공할 수 있습니다.",
   worksUntil: (end: string) => `링크는 ${end}까지 유효합니다.`,
   sendPassword: "비밀번호는 따로 전달하세요.",

@@ -8,6 +8,8 @@ export const de: typeof en = {
   uploads: "Uploads",
   files: "Dateien",
   folder: "Ordner",
+  withoutEmptyFolders:
+    "Beim Auswählen eines Ordners lässt der Browser leere Ordner aus. Ziehen Sie ihn auf die Liste, um sie zu behalten.",
   dropToUpload: "Zum Hochladen ablegen",
   uploading: (done, all) => `Upload: ${count(done)} von ${count(all)} fertig`,
   paused: (done, all) => `Angehalten: ${count(done)} von ${count(all)} fertig`,

@@ -7,6 +7,8 @@ export const en = {
   uploads: "Uploads",
   files: "Files",
   folder: "Folder",
+  withoutEmptyFolders:
+    "The browser leaves out empty folders when you choose a folder. Drop it on the list to keep them.",
   dropToUpload: "Drop to upload",
   uploading: (done: number, all: number) => `Uploading: ${count(done)} of ${count(all)} done`,
   paused: (done: number, all: number) => `Paused: ${count(done)} of ${count(all)} done`,

@@ -6,6 +6,8 @@ export const ko: typeof en = {
   uploads: "업로드 목록",
   files: "파일",
   folder: "폴더",
+  withoutEmptyFolders:
+    "폴더를 선택하면 브라우저가 빈 폴더를 제외합니다. 빈 폴더도 올리려면 폴더를 목록에 끌어다 놓으세요.",
   dropToUpload: "여기에 놓아 업로드",
   uploading: (done, all) => `업로드 중: ${count(all)}개 중 ${count(done)}개 완료`,
   paused: (done, all) => `일시 중지: ${count(all)}개 중 ${count(done)}개 완료`,

@@ -112,7 +112,8 @@ class ExplorerIT {
                 .send();
         try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
             console.button("New folder").click();
-            console.field("Name").fill("про");
+            console.field("Name").fill("//про");
+            assertThat(console.text("Read as “про”")).isVisible();
             console.button("Create").click();
             console.link("про/").click();
             assertThat(console.text("This folder is empty")).isVisible();
@@ -169,7 +170,9 @@ class ExplorerIT {
             console.choose("old/", "Rename or move");
             console.field("New path").fill("old/inner");
             assertThat(console.text("The target lies within the source")).isVisible();
-            console.field("New path").fill("new");
+            console.field("New path").fill("//new");
+            assertThat(console.text("A name cannot begin with a slash")).isVisible();
+            console.field("New path").fill("/new");
             console.button("Rename").click();
             assertThat(console.text("Moved 1 file. 1 failed")).isVisible();
             assertThat(keys()).containsExactly("new/a", "new/b", "old/b");
@@ -287,6 +290,8 @@ class ExplorerIT {
         try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
             console.choose("plan.txt", "Delete");
             assertThat(console.link("plan.txt")).isHidden();
+            // Somebody else deletes it once more.
+            store.s3().deleteObject(delete -> delete.bucket(bucket).key("plan.txt"));
             console.button("Undo").click();
             console.link("plan.txt").click();
             console.choose("version " + first, "Restore this version");
@@ -309,6 +314,19 @@ class ExplorerIT {
             console.button("Restore").click();
             assertThat(console.find(AriaRole.REGION, "Preview")).hasText("first");
             assertThat(console.find(AriaRole.COMPLEMENTARY, "Details")).isFocused();
+        }
+    }
+
+    @Test
+    void undoRestoresNothingThatWasReplacedSince() {
+        enableVersioning();
+        put("plan.txt", "first");
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            console.choose("plan.txt", "Delete");
+            console.button("Undo").waitFor();
+            put("plan.txt", "second");
+            console.button("Undo").click();
+            assertThat(console.text("Restored 0 files. 1 failed")).isVisible();
         }
     }
 

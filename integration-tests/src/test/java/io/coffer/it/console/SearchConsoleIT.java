@@ -41,7 +41,9 @@ final class SearchConsoleIT {
                     .forEach((key, tags) -> store.s3()
                             .putObject(
                                     put -> put.bucket("photos").key(key).tagging(tags), RequestBody.fromString(key)));
-            console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY).go("/buckets/photos/settings");
+            console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY).go("/buckets/photos/search");
+            console.link("Switch the index on").click();
+            console.find(AriaRole.BUTTON, "Cancel").click();
             console.button("Switch on").click();
             console.assertAccessible();
             console.button("Switch on").click();
@@ -57,12 +59,28 @@ final class SearchConsoleIT {
 
             console.field("Minimum size").fill("much");
             console.button("Search").click();
-            assertThat(console.text("must be a number of bytes")).isVisible();
+            assertThat(console.text("Enter a size with its unit")).isVisible();
+            console.field("Minimum size").fill("1.5\u00a0KiB");
+            console.button("Search").click();
+            assertThat(console.text("No file meets all conditions")).isVisible();
             assertThat(console.button("Search")).isFocused();
             console.page().goBack();
             assertThat(console.field("Minimum size")).hasValue("");
             console.link("2026/Red cat.jpg").click();
             assertThat(console.field("Search by prefix")).isVisible();
+
+            String ofMacOs = "Bu\u0308cher/Cafe\u0301.txt";
+            store.s3().putObject(put -> put.bucket("photos").key(ofMacOs), RequestBody.fromString("menu"));
+            console.go("/buckets/photos").link("dog.jpg").waitFor();
+            console.field("Search by prefix").fill(" Bü ");
+            assertThat(console.page().locator("tbody a")).hasText(new String[] {"Bu\u0308cher/"});
+            console.link("Search").click();
+            console.field("File name").fill(" Bücher/café ");
+            console.field("Modified since").fill("2 hours ago");
+            console.field("Modified before").fill("Jan 31, 2040");
+            assertThat(console.text("Jan 31, 2040, 12:00:00")).isVisible();
+            console.button("Search").click();
+            assertThat(console.link(ofMacOs)).isVisible();
 
             // Only a suspension stops an index, and that would also end this session.
             console.page()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
@@ -92,6 +93,45 @@ final class SharingIT {
             friend.link("page.html").click();
             page.waitForURL("**/page.html");
             assertThat(page.locator("body")).containsText("as stored");
+        }
+    }
+
+    @Test
+    void aLinkNeverOpensALaterNamesakeWithoutAWord(Store store) {
+        String bucket = store.newBucket();
+        store.s3().putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
+        put(store, bucket, "a.txt", "text/plain", "Grüße");
+        try (Console owner = CHROMIUM.signedIn(store).go("/buckets/" + bucket);
+                Console friend = CHROMIUM.open(store.endpoint())) {
+            owner.choose("a.txt", "Share");
+            owner.field("Valid for").selectOption("Until a date");
+            owner.field("Expires").fill("in 2 days");
+            String url = createLink(owner);
+            owner.button("Done").click();
+            assertThat(friend.page().navigate(url).headerValue("Content-Type")).isEqualTo("text/plain; charset=utf-8");
+            assertThat(friend.text("Grüße")).isVisible();
+
+            owner.choose("a.txt", "Delete");
+            owner.field("Also revoke 1 link").uncheck();
+            owner.button("Delete").click();
+            assertThat(owner.text("This bucket is empty")).isVisible();
+            owner.page()
+                    .locator("input[type=file]:not([webkitdirectory])")
+                    .first()
+                    .setInputFiles(
+                            new FilePayload("a.txt", "text/plain", "Grüße!".getBytes(StandardCharsets.ISO_8859_1)));
+            assertThat(owner.text("“a.txt” is shared")).isVisible();
+            owner.link("a.txt").waitFor();
+            owner.assertAccessible();
+            assertThat(friend.page().reload().headerValue("Content-Type")).isEqualTo("text/plain");
+
+            owner.choose("a.txt", "Rename or move");
+            owner.field("New path").fill("b.txt");
+            assertThat(owner.field("Also revoke 1 link")).isChecked();
+            owner.button("Rename").click();
+            assertThat(owner.text("Revoked 1 link.")).isVisible();
+            put(store, bucket, "a.txt", "text/plain", "private");
+            friend.page().waitForCondition(() -> friend.page().request().get(url).status() == 403);
         }
     }
 

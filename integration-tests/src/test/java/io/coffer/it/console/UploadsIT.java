@@ -3,6 +3,8 @@ package io.coffer.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
+import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -314,6 +316,8 @@ final class UploadsIT {
             choose(console, "Folder", folder);
             assertThat(console.text("2 of 3 files uploaded")).isVisible();
             console.assertAccessible();
+            assertThat(console.text("a replaced file cannot be restored")).isVisible();
+            assertThat(console.find(AriaRole.REGION, "Uploads")).containsText("leaves out empty folders");
             console.button("Skip").click();
             assertThat(console.text("1 skipped")).isVisible();
             assertThat(store.s3()
@@ -321,8 +325,14 @@ final class UploadsIT {
                             .asUtf8String())
                     .isEqualTo("old");
 
+            assertThat(store.admin("PUT", "/v1/buckets/" + bucket + "/window")
+                            .body("{\"length\":\"1d\"}")
+                            .send()
+                            .status())
+                    .isEqualTo(200);
             choose(console, "Folder", folder);
             assertThat(console.text("1 file already exists")).isVisible();
+            assertThat(console.text("The recovery window keeps the data")).isVisible();
             console.button("Replace").click();
             assertThat(console.text("3 files uploaded")).hasText("3 files uploaded");
         }
@@ -331,6 +341,23 @@ final class UploadsIT {
                 .containsExactly("про/trip/empty", "про/trip/notes.md", "про/trip/sub/50% a+b #1.txt");
         assertStored("про/trip/notes.md", notes);
         assertStored("про/trip/sub/50% a+b #1.txt", odd);
+    }
+
+    @Test
+    void aDroppedFolderKeepsItsEmptyFolders() throws Exception {
+        Files.createDirectories(directory.resolve("trip/later"));
+        try (Console console = open()) {
+            console.text("This bucket is empty").waitFor();
+            console.button("Upload").waitFor();
+            CDPSession browser = console.page().context().newCDPSession(console.page());
+            for (String type : List.of("dragEnter", "dragOver", "drop")) {
+                String event = "{'type':'%s','x':600,'y':400,'data':{'items':[],'files':['%s'],'dragOperationsMask':1}}"
+                        .formatted(type, directory.resolve("trip"));
+                browser.send("Input.dispatchDragEvent", JsonParser.parseString(event).getAsJsonObject());
+            }
+            console.link("trip/").click();
+            assertThat(console.link("later/")).isVisible();
+        }
     }
 
     private Console open() {

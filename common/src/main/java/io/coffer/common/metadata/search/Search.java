@@ -5,8 +5,10 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.proto.metadata.SearchMessages;
 import io.coffer.proto.metadata.ValueMessages;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The conditions that a current object must all meet, and the order of the results. In a pattern, {@code *} stands for any text.
@@ -88,6 +90,17 @@ public record Search(
         return fold(key.substring(key.lastIndexOf('/', end - 1) + 1, end));
     }
 
+    /** The pattern for the name as it was given, with composed letters, and with the decomposed ones that macOS writes. */
+    public List<String> spellings() {
+        return Stream.of(name, in(Normalizer.Form.NFC, name), in(Normalizer.Form.NFD, name))
+                .distinct()
+                .toList();
+    }
+
+    private static String in(Normalizer.Form form, String text) {
+        return fold(Normalizer.normalize(text, form));
+    }
+
     private static String fold(String text) {
         char[] folded = text.toCharArray();
         for (int i = 0; i < folded.length; i++) {
@@ -112,7 +125,14 @@ public record Search(
                 && tags.stream().allMatch(tag -> tag.isMetBy(attributes.tags()))
                 && userMetadata.stream()
                         .allMatch(entry -> !hidesMetadata(attributes) && entry.isMetBy(attributes.userMetadata()))
-                && matches(name, nameOf(object.key()));
+                && matchesName(nameOf(object.key()));
+    }
+
+    /** Another spelling must also match in whole letters, because a decomposed Korean syllable can be the beginning of another. */
+    private boolean matchesName(String own) {
+        return matches(name, own)
+                || (matches(in(Normalizer.Form.NFC, name), in(Normalizer.Form.NFC, own))
+                        && spellings().stream().anyMatch(spelling -> matches(spelling, own)));
     }
 
     private static boolean matches(String pattern, String text) {

@@ -91,9 +91,17 @@ final class PartitionSearch {
         SearchFeed feed = SearchFeed.of(rows, bucket);
         boolean indexed = SearchRules.state(feed).complete();
         List<Range> pairs = pairs();
-        find(indexed ? conditions(pairs) : List.of(), indexed);
-        if (indexed && !pairs.isEmpty()) {
-            find(conditions(List.of(withTerm(SearchRows.manyPairs()))), true);
+        if (indexed) {
+            // The index narrows only by the beginning and the extension, so other patterns need no pass for each spelling.
+            boolean narrowed = !search.name().startsWith(Search.ANY) || hasExtension(search.name());
+            for (String name : narrowed ? search.spellings() : List.of(search.name())) {
+                find(conditions(pairs, name), true);
+                if (!pairs.isEmpty()) {
+                    find(conditions(List.of(withTerm(SearchRows.manyPairs())), name), true);
+                }
+            }
+        } else {
+            find(List.of(), false);
         }
         if (feed != null && indexed) {
             for (long number = feed.last();
@@ -136,16 +144,15 @@ final class PartitionSearch {
     }
 
     /** Adds the conditions on the name, the size and the time. */
-    private List<Range> conditions(List<Range> pairs) {
+    private List<Range> conditions(List<Range> pairs, String name) {
         List<Range> ranges = new ArrayList<>(pairs);
-        String name = search.name();
         int wildcard = name.indexOf(Search.ANY);
         if (wildcard < 0) {
             ranges.add(withTerm(SearchRows.name(name)));
         } else if (wildcard > 0) {
             ranges.add(withTermsFrom(SearchRows.namesFrom(name.substring(0, wildcard))));
         }
-        if (wildcard >= 0 && name.lastIndexOf('.') > name.lastIndexOf(Search.ANY)) {
+        if (wildcard >= 0 && hasExtension(name)) {
             ranges.add(withTerm(SearchRows.extension(name)));
         }
         if (search.minSize() > 0 || search.maxSize() < Long.MAX_VALUE) {
@@ -155,6 +162,10 @@ final class PartitionSearch {
             ranges.add(ranked(SearchRows.TIME, search.minMillis(), search.maxMillis(), SearchPosition.START));
         }
         return ranges;
+    }
+
+    private static boolean hasExtension(String pattern) {
+        return pattern.lastIndexOf('.') > pattern.lastIndexOf(Search.ANY);
     }
 
     private Range pairs(byte kind, Search.Condition condition) {

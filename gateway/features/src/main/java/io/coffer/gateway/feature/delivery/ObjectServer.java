@@ -14,6 +14,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.feature.delivery.cache.FoundObject;
 import io.coffer.gateway.feature.delivery.cache.ObjectSource;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,9 @@ public final class ObjectServer {
 
     /** How often an object may be replaced between finding and reading it, before the visitor is told to ask again. */
     private static final int MAX_ATTEMPTS = 5;
+
+    /** The types of text that name no character set, and cannot do so in their content. */
+    private static final Pattern BARE_TEXT = Pattern.compile("(?i)text/(?!html$|xml$)[a-z0-9.-]+");
 
     private final ObjectSource objects;
 
@@ -45,6 +49,16 @@ public final class ObjectServer {
      * customer's key, and what the check throws.
      */
     public S3Response answer(Visit visit, Bucket bucket, String key, Terms terms) throws RequestException {
+        return answer(visit, bucket, key, terms, false);
+    }
+
+    /**
+     * The same for a request that may come from a browser's window.
+     *
+     * @param displayed whether a text in UTF-8 gets the character set that its stored type lacks
+     */
+    public S3Response answer(Visit visit, Bucket bucket, String key, Terms terms, boolean displayed)
+            throws RequestException {
         Keys.check(key);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             FoundObject found = objects.find(bucket, key);
@@ -55,7 +69,7 @@ public final class ObjectServer {
             refuseCustomerKey(found.version());
             ContentHeaders.refuseManifest(found.version().attributes());
             try {
-                return answer(visit, bucket, found, terms);
+                return answer(visit, bucket, found, terms, displayed);
             } catch (RequestException e) {
                 if (e.error() != RequestError.NO_SUCH_KEY) {
                     throw e;
@@ -74,7 +88,8 @@ public final class ObjectServer {
         }
     }
 
-    private S3Response answer(Visit visit, Bucket bucket, FoundObject found, Terms terms) throws RequestException {
+    private S3Response answer(Visit visit, Bucket bucket, FoundObject found, Terms terms, boolean displayed)
+            throws RequestException {
         ObjectVersion version = found.version();
         Headers request = visit.head().headers();
         visit.found(version.size());
@@ -96,12 +111,27 @@ public final class ObjectServer {
         } else {
             terms.caching().write(Map.of(), response);
         }
-        response.addAll(found.description());
+        response.addAll(displayed ? withCharset(bucket, found) : found.description());
         if (part == null) {
             return with(terms.status(), response, visit, bucket, found, new ByteRange(0, version.size()));
         }
         response.add("Content-Range", part.contentRange(version.size()));
         return with(PARTIAL_CONTENT, response, visit, bucket, found, part);
+    }
+
+    private Headers withCharset(Bucket bucket, FoundObject found) throws RequestException {
+        Headers stored = found.description();
+        String type = String.valueOf(stored.first("Content-Type"));
+        long length = Math.min(found.version().size(), TextSample.MAX_BYTES);
+        if (length == 0
+                || !BARE_TEXT.matcher(type).matches()
+                || !TextSample.isUtf8(objects.open(bucket, found, 0, length))) {
+            return stored;
+        }
+        return new Headers.Builder()
+                .add("Content-Type", type + "; charset=utf-8")
+                .addAll(stored.without("Content-Type"::equalsIgnoreCase))
+                .build();
     }
 
     private S3Response with(

@@ -55,6 +55,7 @@ import io.coffer.metaserver.store.Snapshot;
 import io.coffer.metaserver.store.Table;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -93,6 +94,7 @@ final class SearchSeededTest {
             "dog.JPG",
             "notes",
             "Ünder.tar.gz",
+            "U\u0308ber.gz",
             "x\0y.jpg",
             "sub/",
             "l".repeat(50) + "1",
@@ -104,6 +106,9 @@ final class SearchSeededTest {
             "*g.jpg",
             "*ot*",
             "ü*.gz",
+            "über.gz",
+            "u\u0308*",
+            "*ü*",
             "x\0*",
             "sub",
             "l".repeat(50) + "1",
@@ -443,8 +448,11 @@ final class SearchSeededTest {
         return object != null
                 && key.startsWith(search.prefix())
                 && like(
-                        search.name(),
-                        key.replaceAll("/$", "").replaceAll(".*/", "").toLowerCase(Locale.ROOT))
+                        Normalizer.normalize(search.name(), Normalizer.Form.NFC),
+                        Normalizer.normalize(key, Normalizer.Form.NFC)
+                                .replaceAll("/$", "")
+                                .replaceAll(".*/", "")
+                                .toLowerCase(Locale.ROOT))
                 && search.tags().stream()
                         .allMatch(tag -> like(tag.pattern(), object.tags().get(tag.name())))
                 && search.userMetadata().stream()

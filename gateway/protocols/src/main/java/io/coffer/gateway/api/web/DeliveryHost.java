@@ -316,7 +316,7 @@ public final class DeliveryHost implements BucketHost {
         boolean folder = isFolder(asked);
         String key = pages != null && folder && audience.covers(asked + pages.start()) ? asked + pages.start() : asked;
         try {
-            return objects.answer(visit, bucket, key, audience.terms(key));
+            return objects.answer(visit, bucket, key, audience.terms(key), LinkPages.isFromBrowser(visit));
         } catch (RequestException e) {
             if (pages == null || e.error() != RequestError.NO_SUCH_KEY) {
                 throw e;

@@ -78,6 +78,23 @@ final class LinkCreatorsTest extends DeliveryFixture {
     }
 
     @Test
+    void aLimitedKeyInTheConsoleHasOnlyItsOwnLinksAndTheyEndWithIt() {
+        group.upgraded();
+        JsonNode ofOwner = call("POST " + LINKS + " {" + ONE + "}");
+        Key reader = key("'account':'lab','purpose':'read','buckets':['media']");
+        String link = linkAfterSignIn("'accessKey':'%s','secretKey':'%s'".formatted(reader.id(), reader.secret()));
+        assertThat(status(link)).isEqualTo(200);
+
+        caller = reader;
+        assertThat(call("GET " + LINKS).get("items").findValuesAsString("createdWith"))
+                .containsExactly(reader.id());
+        says(admin(reader, "DELETE " + LINKS + "/" + ofOwner.get("id").asString()), 404, "NoSuchLink");
+
+        asRoot("DELETE keys/" + reader.id());
+        assertThat(status(link)).isEqualTo(403);
+    }
+
+    @Test
     void aLinkOfTheRootKeyEndsWithItsSecret() throws Exception {
         group.upgraded();
         caller = ROOT;
@@ -93,21 +110,23 @@ final class LinkCreatorsTest extends DeliveryFixture {
         group.upgraded();
         user("ann", READ);
         asRoot("PUT accounts/lab/users/ann/password {'password':'the first one'}");
-        String cookie =
-                String.valueOf(ofBrowser("session", "'account':'lab','user':'ann','password':'the first one'", "")
-                        .headers()
-                        .first("Set-Cookie"));
-        String url = JsonMapper.shared()
-                .readTree(ofBrowser(LINKS, ONE, cookie.substring(0, cookie.indexOf(';')))
-                        .text())
-                .get("url")
-                .asString();
-        String link = url.substring(url.indexOf("/~link/"));
+        String link = linkAfterSignIn("'account':'lab','user':'ann','password':'the first one'");
         now += Duration.ofDays(6).toMillis();
         assertThat(status(link)).isEqualTo(200);
 
         asRoot("PUT accounts/lab/users/ann/password {'password':'the second one'}");
         assertThat(status(link)).isEqualTo(403);
+    }
+
+    private String linkAfterSignIn(String credentials) {
+        String cookie =
+                String.valueOf(ofBrowser("session", credentials, "").headers().first("Set-Cookie"));
+        String url = JsonMapper.shared()
+                .readTree(ofBrowser(LINKS, ONE, cookie.substring(0, cookie.indexOf(';')))
+                        .text())
+                .get("url")
+                .asString();
+        return url.substring(url.indexOf("/~link/"));
     }
 
     private FakeExchange ofBrowser(String route, String members, String cookie) {

@@ -65,6 +65,11 @@ public final class Issuers {
             Issuer.Key key = issuer == null ? null : issuer.key();
             return key == null ? "" : key.id();
         }
+
+        /** Whether it is known to come from another access key or login than a sender with this lineage. */
+        public boolean isForeignTo(Lineage sender) {
+            return Issuer.decode(text) != null && !accessKey().equals(sender.accessKey());
+        }
     }
 
     public Issuers(MetadataService metadata, Identities identities, InstantSource clock) {

@@ -15,6 +15,7 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.IpRange;
+import io.coffer.gateway.core.sender.Standing;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
@@ -335,13 +336,15 @@ final class LinkOperations {
         if (call.manages(action)) {
             return links;
         }
-        // A key or session with a policy of its own is not its holder, whose links may cover more than it could read.
+        // A key or session with a policy of its own is not its holder, whose other links it may neither see nor end.
+        Standing standing = request.caller().identity().standing();
         List<ListedLink> own = new ArrayList<>();
         for (ListedLink link : links) {
             if (call.isOfOwner()
                     && link.issuer().arn().equals(call.arn())
-                    && (request.caller().identity().standing().isHolder()
-                            || call.reads(link.pass().path(), null) != null)) {
+                    && (standing.isHolder()
+                            || (!link.issuer().isForeignTo(standing.lineage())
+                                    && call.reads(link.pass().path(), null) != null))) {
                 own.add(link);
             }
         }
