@@ -78,7 +78,7 @@ final class SearchConsoleIT {
             console.field("File name").fill(" Bücher/café ");
             console.field("Modified since").fill("2 hours ago");
             console.field("Modified before").fill("Jan 31, 2040");
-            assertThat(console.text("Jan 31, 2040, 12:00:00")).isVisible();
+            assertThat(console.text("Jan 31, 2040, 00:00:00")).isVisible();
             console.button("Search").click();
             assertThat(console.link(ofMacOs)).isVisible();
 

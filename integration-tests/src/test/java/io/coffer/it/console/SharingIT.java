@@ -100,7 +100,8 @@ final class SharingIT {
     void aLinkNeverOpensALaterNamesakeWithoutAWord(Store store) {
         String bucket = store.newBucket();
         store.s3().putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
-        put(store, bucket, "a.txt", "text/plain", "Grüße");
+        // The sample that tells the character set ends within a letter.
+        put(store, bucket, "a.txt", "text/plain", "Grüße: " + "ü".repeat(100_000));
         try (Console owner = CHROMIUM.signedIn(store).go("/buckets/" + bucket);
                 Console friend = CHROMIUM.open(store.endpoint())) {
             owner.choose("a.txt", "Share");

@@ -59,14 +59,14 @@ final class LinkPagesTest extends DeliveryFixture {
 
     @Test
     void aBrowserIsToldThatATextIsInUtf8() {
-        put("a/long.txt", "x" + "ü".repeat(20_000), "Content-Type", "text/plain");
+        put("a/bare.txt", "Grüße", "Content-Type", "text/plain");
         put("a/named.txt", "x", "Content-Type", "text/plain; charset=euc-kr");
         put("a/page.html", "ü", "Content-Type", "text/html");
         String link = link(FOLDER);
 
-        assertThat(browse(link + "long.txt").headers().all("Content-Type"))
+        assertThat(browse(link + "bare.txt").headers().all("Content-Type"))
                 .containsExactly("text/plain; charset=utf-8");
-        assertThat(get(link + "long.txt").headers().first("Content-Type")).isEqualTo("text/plain");
+        assertThat(get(link + "bare.txt").headers().first("Content-Type")).isEqualTo("text/plain");
         assertThat(browse(link + "named.txt").headers().first("Content-Type")).isEqualTo("text/plain; charset=euc-kr");
         assertThat(browse(link + "page.html").headers().first("Content-Type")).isEqualTo("text/html");
     }
