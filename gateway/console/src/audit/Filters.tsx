@@ -6,6 +6,7 @@ import { common } from "../ui/texts";
 import { MomentParameter } from "../ui/timeInputs";
 import { useParameter } from "../ui/useParameter";
 import { FilterInput } from "./FilterInput";
+import { soughtInLog, soughtTarget, soughtValue } from "./sought";
 import { t } from "./texts";
 
 const FIELDS = {
@@ -16,12 +17,31 @@ const FIELDS = {
   request: common.requestId,
 };
 
-/** The address, the route and the command use the same names. */
-const FILTERS = ["text", "since", "until", "series", "outcome", ...Object.keys(FIELDS)];
+const trimmed = (typed: string) => typed.trim();
+
+/** The server's end is exclusive, but a record that is shown with the entered time belongs to the period. */
+function endOfSecond(until: string): string {
+  return /:\d\d(\.000)?Z$/.test(until) ? (new Date(Date.parse(until) + 1000).toJSON() ?? until) : until;
+}
+
+/** The filters, each with the reader of its text. The address, the route and the command use the same names. */
+const FILTERS = {
+  text: soughtInLog,
+  since: trimmed,
+  until: endOfSecond,
+  series: trimmed,
+  outcome: trimmed,
+  account: trimmed,
+  principal: soughtValue,
+  operation: soughtValue,
+  target: soughtTarget,
+  request: trimmed,
+};
 
 export function useFilters(): Record<string, string> {
   const [parameters] = useSearchParams();
-  return Object.fromEntries([...parameters].filter(([name, value]) => value && FILTERS.includes(name)));
+  const values = Object.entries(FILTERS).map(([name, read]) => [name, read(parameters.get(name) ?? "")]);
+  return Object.fromEntries(values.filter(([, value]) => value));
 }
 
 export function Filters({ withStrangers }: { withStrangers: boolean }) {
@@ -34,9 +54,10 @@ export function Filters({ withStrangers }: { withStrangers: boolean }) {
   const { strangers: _, ...ofKnownSenders } = t.seriesNames;
   return (
     <>
-      <Group gap="xs">
+      <Group gap="xs" align="flex-start">
         <FilterInput
           name="text"
+          read={FILTERS.text}
           aria-label={t.search}
           placeholder={t.searchHint}
           leftSection={<Search />}
@@ -67,9 +88,9 @@ export function Filters({ withStrangers }: { withStrangers: boolean }) {
         )}
       </Group>
       {opened && (
-        <SimpleGrid cols={{ base: 2, md: 4 }} spacing="xs" verticalSpacing="xs">
+        <SimpleGrid cols={{ base: 1, xs: 2, md: 4 }} spacing="xs" verticalSpacing="xs">
           {Object.entries(FIELDS).map(([name, label]) => (
-            <FilterInput key={name} name={name} label={label} />
+            <FilterInput key={name} name={name} label={label} read={FILTERS[name as keyof typeof FIELDS]} />
           ))}
           <MomentParameter name="since" label={t.since} />
           <MomentParameter name="until" label={t.until} />

@@ -7,6 +7,7 @@ import { Dialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
 import { address } from "../ui/useParameter";
 import { Facts, State } from "../ui/values";
+import { CheckAccess } from "./CheckAccess";
 import { operationOf } from "./names";
 import { t } from "./texts";
 
@@ -63,6 +64,7 @@ export function RecordDialog({ record, onClose }: { record: AuditRecord; onClose
         </Stack>
       ))}
       <Group gap="xs">
+        {record.api === "s3" && <CheckAccess of={record} />}
         {links.map(
           (link) =>
             link && (

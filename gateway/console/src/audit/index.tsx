@@ -1,11 +1,8 @@
 import { Anchor, Button } from "@mantine/core";
-import { useMediaQuery } from "@mantine/hooks";
 import { RefreshCw, ScrollText, SearchX } from "lucide-react";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
 import { usePages } from "../api/queries";
-import { locale } from "../language/catalogue";
-import { exactTime } from "../language/format";
 import { useSession } from "../session/useSession";
 import { AsCommand, shell } from "../ui/Command";
 import { textColumn } from "../ui/columns";
@@ -13,6 +10,7 @@ import { DataTable } from "../ui/DataTable";
 import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Page } from "../ui/Page";
+import { TIME } from "./columns";
 import { Filters, useFilters } from "./Filters";
 import { operationOf, senderOf, targetOf } from "./names";
 import { Omissions } from "./Omissions";
@@ -21,14 +19,6 @@ import { t } from "./texts";
 import { useHardwareNames } from "./useHardwareNames";
 
 const PAGE_SIZE = 200;
-const shortTime = new Intl.DateTimeFormat(locale, {
-  month: "short",
-  day: "numeric",
-  hour: "2-digit",
-  minute: "2-digit",
-  second: "2-digit",
-  hour12: false,
-});
 
 export default function Audit() {
   const filters = useFilters();
@@ -63,7 +53,6 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
     return { next: page.next, items: page.items.map((record, index) => ({ ...record, id: id(index) })) };
   });
   const named = useHardwareNames();
-  const wide = useMediaQuery("(min-width: 62em)");
   const filtered = Object.keys(filters).length > 0;
   return (
     <>
@@ -80,21 +69,10 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
           )
         }
         columns={[
-          {
-            title: t.time,
-            sortBy: ({ time }) => Date.parse(time),
-            width: 150,
-            wideOnly: true,
-            cell: ({ time }) => (
-              <time dateTime={time} title={exactTime(time)}>
-                {shortTime.format(new Date(time))}
-              </time>
-            ),
-          },
+          TIME,
           {
             title: t.operation,
             sortBy: operationOf,
-            width: wide ? 260 : undefined,
             cell: (record) => (
               <Anchor
                 component="button"

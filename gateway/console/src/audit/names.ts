@@ -1,7 +1,7 @@
 import type { Schema } from "../api/admin";
 import { t } from "./texts";
 
-/** A short name such as `ann@lab`, in place of the ARN. */
+/** A short name such as `ann@lab`, in place of the ARN. The server's `SearchText` finds records by the same name. */
 export function senderOf({ account, principal, claimed }: { account: string; principal: string; claimed?: string }) {
   if (!account) return principal || (claimed ? t.claims(claimed) : t.anonymous);
   const name = /:(?:user\/(?:.*\/)?|assumed-role\/|federated-user\/)(.+)$/.exec(principal)?.[1];

@@ -7,6 +7,7 @@ const percentage = new Intl.NumberFormat(locale, { style: "percent", maximumFrac
 const relative = new Intl.RelativeTimeFormat(locale, { numeric: "auto" });
 const day = new Intl.DateTimeFormat(locale, STYLES.day);
 const minute = new Intl.DateTimeFormat(locale, STYLES.minute);
+const second = new Intl.DateTimeFormat(locale, STYLES.second);
 const exact = new Intl.DateTimeFormat(locale, STYLES.exact);
 
 export type Moment = string | number | Date;
@@ -16,6 +17,7 @@ export const decimal = (value: number) => short.format(value);
 export const percent = (fraction: number) => percentage.format(fraction);
 export const date = (moment: Moment) => day.format(new Date(moment));
 export const shortTime = (moment: Moment) => minute.format(new Date(moment));
+export const timeWithSeconds = (moment: Moment) => second.format(new Date(moment));
 export const exactTime = (moment: Moment) => exact.format(new Date(moment));
 
 /** A number with the matching form of its noun, for catalogues: "1 file", "1,024 files". */

@@ -7,6 +7,7 @@ const RELATIVE_UNITS = { day: 1440 * MINUTE, hour: 60 * MINUTE, minute: MINUTE, 
 export const STYLES = {
   day: { dateStyle: "medium" },
   minute: { dateStyle: "medium", timeStyle: "short" },
+  second: { dateStyle: "medium", timeStyle: "medium" },
   exact: { dateStyle: "medium", timeStyle: "long" },
 } satisfies Record<string, Intl.DateTimeFormatOptions>;
 

@@ -1,6 +1,7 @@
 import { Button, Group } from "@mantine/core";
 import { Link } from "react-router";
 import type { Schema } from "../api/admin";
+import { CheckAccess } from "../audit/CheckAccess";
 import { given } from "../audit/RecordDialog";
 import { t as audit } from "../audit/texts";
 import { bytes, decimal, exactTime, percent } from "../language/format";
@@ -71,7 +72,8 @@ export function RequestDialog({ request, onClose }: { request: Request; onClose:
         ]}
       />
       {isRefused(request) && (
-        <Group>
+        <Group gap="xs">
+          <CheckAccess of={request} />
           <Button component={Link} to={address("/audit", { request: request.request })} variant="default">
             {t.inAuditLog}
           </Button>

@@ -4,11 +4,12 @@ import { useState } from "react";
 import { Route, Routes } from "react-router";
 import { useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
+import { TIME } from "../audit/columns";
 import { FilterInput } from "../audit/FilterInput";
 import { senderOf } from "../audit/names";
 import { Omissions } from "../audit/Omissions";
+import { soughtValue } from "../audit/sought";
 import { t as audit } from "../audit/texts";
-import { locale } from "../language/catalogue";
 import { sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { bytesColumn, numberColumn, sentenceColumn, textColumn } from "../ui/columns";
@@ -31,8 +32,6 @@ const TABS: { kind: Kind; path: string }[] = [
 const POLL_MILLIS = 2000;
 const SHOWN = 250;
 const SHOWN_REFUSALS = 100;
-const clock = new Intl.DateTimeFormat(locale, { timeStyle: "medium", hour12: false });
-const day = new Intl.DateTimeFormat(locale, { month: "short", day: "numeric" });
 
 export default function Requests() {
   return (
@@ -45,7 +44,8 @@ export default function Requests() {
 }
 
 function RequestsOf({ kind }: { kind: Kind }) {
-  const [text] = useParameter("text");
+  const [typed] = useParameter("text");
+  const text = soughtValue(typed);
   const [paused, setPaused] = useState(false);
   const [dialog, open] = useDialog();
   const query = useAdmin(
@@ -62,11 +62,21 @@ function RequestsOf({ kind }: { kind: Kind }) {
       </Button>
     </Group>
   );
-  const tabs = TABS.map((tab) => ({ title: t.kinds[tab.kind].tab, to: address(`/requests${tab.path}`, { text }) }));
+  const tabs = TABS.map((tab) => ({
+    title: t.kinds[tab.kind].tab,
+    to: address(`/requests${tab.path}`, { text: typed }),
+  }));
   const show = (request: Request) => open((close) => <RequestDialog request={request} onClose={close} />);
   return (
     <Page title={t.title} description={t.kinds[kind].about} actions={actions} tabs={tabs}>
-      <FilterInput name="text" aria-label={t.filter} placeholder={t.filterHint} leftSection={<Search />} maw={420} />
+      <FilterInput
+        name="text"
+        read={soughtValue}
+        aria-label={t.filter}
+        placeholder={t.filterHint}
+        leftSection={<Search />}
+        maw={420}
+      />
       <AsCommand command={shell("coffer admin request list", `--kind=${kind}`, text && `--text=${text}`)} />
       <Omissions omissions={query.data?.omissions ?? []} />
       <DataTable
@@ -91,13 +101,7 @@ function columns(kind: Kind, show: (request: Request) => void): Column<Request>[
     ...(kind === "slow" ? [textColumn(t.timeSpent, timeSpent, { wideOnly: true })] : []),
   ];
   return [
-    {
-      title: audit.time,
-      sortBy: ({ time }) => Date.parse(time),
-      width: 88,
-      wideOnly: true,
-      cell: ({ time }) => <time dateTime={time}>{when(new Date(time))}</time>,
-    },
+    TIME,
     {
       title: audit.operation,
       sortBy: operationOf,
@@ -108,7 +112,7 @@ function columns(kind: Kind, show: (request: Request) => void): Column<Request>[
         </Anchor>
       ),
     },
-    textColumn(audit.sender, (request) => senderOf(request), { width: 200, wideOnly: true }),
+    textColumn(audit.sender, (request) => senderOf(request), { width: 160, wideOnly: true }),
     textColumn(audit.target, (request) => request.target, { width: refused ? 200 : undefined, wideOnly: refused }),
     numberColumn(t.status, (row) => row.status, {
       wideOnly: kind !== "recent",
@@ -116,9 +120,4 @@ function columns(kind: Kind, show: (request: Request) => void): Column<Request>[
     }),
     ...(refused ? [sentenceColumn<Request>(audit.reason, ({ why }) => sentence(why))] : measures),
   ];
-}
-
-/** The time of day, or the date of a request from before today. */
-function when(time: Date): string {
-  return (time.toDateString() === new Date().toDateString() ? clock : day).format(time);
 }

@@ -3,6 +3,7 @@ package io.coffer.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.awaitility.Awaitility;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** An operator learns who has deleted a file, and why a request was refused. */
 @ExtendWith(StoreExtension.class)
@@ -101,6 +105,82 @@ final class AuditAndRequestsIT {
                             .text()
                             .contains("/report"));
             assertThat(console.go("/audit?text=" + bucket).row("GetObject")).containsText("File " + bucket + "/report");
+        }
+    }
+
+    @Test
+    void everyDisplayedValueFindsItsRecord(Store store) {
+        String bucket = store.newBucket();
+        String user = store.freshName();
+        store.admin("POST", "/v1/accounts/-/users").body("{\"name\": \"%s\"}".formatted(user)).send();
+        JsonNode key = JsonMapper.shared()
+                .readTree(store.admin("POST", "/v1/keys")
+                        .body("{\"account\": \"-\", \"user\": \"%s\"}".formatted(user))
+                        .send()
+                        .text());
+        try (Store ann = new Store(
+                        store.endpoint(),
+                        store.adminEndpoint(),
+                        key.get("accessKey").asString(),
+                        key.get("secretKey").asString());
+                Console console = CHROMIUM.signedIn(store)) {
+            String id = ann.request("GET", "/" + bucket + "/plan").send().header("x-amz-request-id");
+            Awaitility.await()
+                    .until(() -> store.admin("GET", "/v1/audit?request=" + id)
+                            .send()
+                            .text()
+                            .contains(id));
+
+            Locator refusal = console.go("/audit?request=" + id).row("/plan");
+            List<String> cells = cells(refusal);
+            assertThat(cells.get(2)).isEqualTo(user + "@root");
+            List<String> facts = facts(console, "Response|Time|Target|Account|Principal|Access key|Address|Interface|Request id");
+            paste(console, "Search", cells.subList(0, 4), refusal);
+            paste(console, "Search", facts, refusal);
+            Map.of("From", 0, "Until", 0, "Operation", 1, "Principal", 2, "Target", 3)
+                    .forEach((filter, column) -> paste(console, filter, List.of(cells.get(column)), refusal));
+
+            Locator creation = console.go("/audit?operation=CreateUser").row(user);
+            List<String> target = cells(creation).subList(3, 4);
+            paste(console, "Search", target, creation);
+            paste(console, "Target", target, creation);
+
+            Locator request = console.go("/requests/refused?text=" + id).row("/plan");
+            List<String> shown = cells(request).subList(0, 5);
+            List<String> details = facts(console, "Response|Time|Principal|Access key|Address|Request id");
+            paste(console, "Filter", shown, request.filter(new Locator.FilterOptions().setHasText(user)));
+            paste(console, "Filter", details, request.filter(new Locator.FilterOptions().setHasText(user)));
+
+            console.button("GetObject").click();
+            console.link("Check access").click();
+            assertThat(console.page()).hasURL(Pattern.compile("/people/check.*name=" + user + "&action=GetObject"));
+        }
+    }
+
+    private static List<String> cells(Locator row) {
+        assertThat(row).isVisible();
+        return row.getByRole(AriaRole.CELL).allTextContents();
+    }
+
+    /** The values in the dialog of the one listed request. */
+    private static List<String> facts(Console console, String labels) {
+        console.button("GetObject").click();
+        Locator values = console.page().locator("[role=dialog] dt:text-matches('^(" + labels + ")$') + dd");
+        assertThat(values).hasCount(labels.split("\\|", -1).length);
+        List<String> facts = values.allTextContents();
+        console.button("Close").click();
+        return facts;
+    }
+
+    /** The row must vanish before each value, so that an earlier result cannot pass for the new one. */
+    private static void paste(Console console, String filter, List<String> values, Locator row) {
+        String absent = Map.of("From", "2999-01-01", "Until", "2001-01-01").getOrDefault(filter, "nothing-has-this");
+        for (String value : values) {
+            console.field(filter).fill(absent);
+            assertThat(console.page().getByText(Pattern.compile("No (record|request) matches")))
+                    .isVisible();
+            console.field(filter).fill(" " + value + " ");
+            assertThat(row).isVisible();
         }
     }
 

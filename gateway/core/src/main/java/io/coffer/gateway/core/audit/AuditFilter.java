@@ -2,18 +2,18 @@ package io.coffer.gateway.core.audit;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Selects audit records. Case is ignored, and an empty text selects all.
+ * Selects audit records. Each text is read as a {@link SearchText}, and an empty one selects all.
  *
  * @param tenant restricts the result to the records of this tenant's senders, {@linkplain AuditRecord#forTenant as it may see them}
  * @param sinceMillis inclusive
  * @param untilMillis exclusive
- * @param principal a part of it, like {@code target} and {@code text}; the other texts must be equal
+ * @param principal a part of it or the sender's short name. {@code target} and {@code text} are parts too, and the other texts must be equal
  */
 public record AuditFilter(
         String tenant,
@@ -46,22 +46,21 @@ public record AuditFilter(
     Function<String, Optional<AuditRecord>> selector() {
         String since = AuditLines.time(sinceMillis);
         String until = AuditLines.time(untilMillis);
-        // A path can span two fields, and other characters can be escaped in the line.
         List<String> words = Stream.of(tenant, account, principal, operation, target, outcome, request, text)
-                .map(value -> fold(value.substring(value.lastIndexOf('/') + 1)))
-                .filter(word -> word.matches("[ -~&&[^\"\\\\]]+"))
+                .flatMap(value -> new SearchText(value).words())
                 .toList();
+        Predicate<AuditRecord> conditions = conditions();
         return line -> {
             String time = AuditLines.timeOf(line);
             if (time.compareTo(since) < 0 || time.compareTo(until) >= 0 || !hasAll(line, words)) {
                 return Optional.empty();
             }
-            return AuditRecord.parse(line).flatMap(this::visible).filter(this::matches);
+            return AuditRecord.parse(line).flatMap(this::visible).filter(conditions);
         };
     }
 
     private static boolean hasAll(String line, List<String> words) {
-        return words.isEmpty() || words.stream().allMatch(fold(line)::contains);
+        return words.isEmpty() || words.stream().allMatch(SearchText.fold(line)::contains);
     }
 
     /** Comes before all comparisons, so that no filter can probe a hidden field. */
@@ -72,26 +71,20 @@ public record AuditFilter(
         return found.tenant().equals(tenant) ? Optional.of(found.forTenant()) : Optional.empty();
     }
 
-    private boolean matches(AuditRecord found) {
-        return equal(account, found.account())
-                && equal(operation, found.operation())
-                && equal(outcome, found.outcome())
-                && equal(request, found.request())
-                && within(principal, Stream.of(found.principal()))
-                && within(target, found.targets())
-                && within(text, found.texts());
-    }
-
-    private static boolean equal(String wanted, String value) {
-        return wanted.isEmpty() || wanted.equalsIgnoreCase(value);
-    }
-
-    private static boolean within(String wanted, Stream<String> values) {
-        String part = fold(wanted);
-        return part.isEmpty() || values.anyMatch(value -> fold(value).contains(part));
-    }
-
-    private static String fold(String text) {
-        return text.toLowerCase(Locale.ROOT);
+    private Predicate<AuditRecord> conditions() {
+        SearchText ofAccount = new SearchText(account);
+        SearchText ofOperation = new SearchText(operation);
+        SearchText ofOutcome = new SearchText(outcome);
+        SearchText ofRequest = new SearchText(request);
+        SearchText ofPrincipal = new SearchText(principal);
+        SearchText ofTarget = new SearchText(target);
+        SearchText free = new SearchText(text);
+        return found -> ofAccount.is(found.account())
+                && ofOperation.is(found.operation())
+                && ofOutcome.is(found.outcome())
+                && ofRequest.is(found.request())
+                && (ofPrincipal.isPartOf(Stream.of(found.principal())) || ofPrincipal.is(found.sender()))
+                && ofTarget.isPartOf(found.targets())
+                && found.mentions(free);
     }
 }

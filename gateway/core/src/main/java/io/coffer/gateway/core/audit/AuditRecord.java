@@ -38,6 +38,9 @@ public record AuditRecord(
     /** The detail that lists deleted keys, one on each line. */
     public static final String KEYS = "keys";
 
+    /** The details that name the subject of an admin call whose path does not, such as a creation. */
+    private static final List<String> NAMING_DETAILS = List.of("name", "accessKey", "alias", "bucket");
+
     /** Empty if the line is damaged or incomplete. */
     static Optional<AuditRecord> parse(String line) {
         try {
@@ -86,16 +89,29 @@ public record AuditRecord(
                 outcome, status, code, "", part, dropped, details);
     }
 
-    /** The target, and the path of each deleted key. */
-    Stream<String> targets() {
-        return Stream.concat(
-                Stream.of(target), details.getOrDefault(KEYS, "").lines().map(deleted -> target + '/' + deleted));
+    String sender() {
+        return SearchText.sender(account, principal, claimed);
     }
 
-    /** The values that a search for free text covers. */
-    Stream<String> texts() {
+    /** The target, and the path of each deleted key or the names of an admin call's subject. */
+    Stream<String> targets() {
+        Stream<String> others = api.equals("admin")
+                ? Stream.concat(
+                        Stream.of(target.replace("/accounts/-", "/accounts/" + account)),
+                        NAMING_DETAILS.stream().map(name -> details.getOrDefault(name, "")))
+                : Stream.empty();
+        Stream<String> deleted = details.getOrDefault(KEYS, "").lines().map(each -> target + '/' + each);
+        return Stream.of(Stream.of(target), deleted, others).flatMap(values -> values);
+    }
+
+    /** Whether a search for free text finds the record. */
+    boolean mentions(SearchText text) {
+        return text.is(api) || text.is((status + " " + code).strip()) || text.isTime(time) || text.isPartOf(texts());
+    }
+
+    private Stream<String> texts() {
         List<String> fields =
-                List.of(node, request, operation, tenant, account, principal, key, claimed, from, code, why);
+                List.of(node, request, operation, tenant, account, principal, sender(), key, claimed, from, code, why);
         return Stream.of(fields.stream(), targets(), details.values().stream()).flatMap(values -> values);
     }
 }

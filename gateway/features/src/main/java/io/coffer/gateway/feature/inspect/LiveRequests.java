@@ -2,6 +2,7 @@ package io.coffer.gateway.feature.inspect;
 
 import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.gateway.core.audit.SearchText;
 import io.coffer.gateway.store.peer.Omission;
 import io.coffer.gateway.store.peer.Peers;
 import java.time.Instant;
@@ -114,13 +115,14 @@ public final class LiveRequests {
         Ring.Slice<RecentRequests.Noted> slice =
                 recent.from(follows ? question.from().next() : 0);
         Filter filter = question.filter();
+        SearchText text = new SearchText(filter.text());
         List<RecentRequest> found = new ArrayList<>();
         int examined = 0;
         while (examined < slice.items().size() && found.size() < MAX_PER_ANSWER) {
             RecentRequests.Noted noted = slice.items().get(examined++);
             if ((follows || noted.endMillis() >= question.sinceMillis()) && matches(noted, filter)) {
                 RecentRequest request = recent.describe(noted);
-                if (RecentRequests.mentions(request, filter.text())) {
+                if (RecentRequests.mentions(request, text)) {
                     found.add(request);
                 }
             }

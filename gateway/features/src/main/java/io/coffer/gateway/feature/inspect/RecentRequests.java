@@ -8,6 +8,7 @@ import io.coffer.common.unit.HeapShare;
 import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.core.audit.SearchText;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.sender.Identity;
@@ -18,7 +19,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -128,7 +128,7 @@ public final class RecentRequests {
                         .disk();
     }
 
-    /** @param text a part of any of a request's texts or of its status, in any case */
+    /** @param text a part of any of a request's texts or of its status, or its time */
     public Result list(Kind kind, String text, int limit) {
         Question question = new Question(kind, text, limit);
         Peers.Answers<Answer> answers = peers.ask(topic, peers.of(Set.of(Node.Role.GATEWAY)), _ -> question);
@@ -142,6 +142,7 @@ public final class RecentRequests {
     }
 
     private Answer answer(Question question) {
+        SearchText text = new SearchText(question.text());
         Stream<Noted> noted = switch (question.kind()) {
             case RECENT -> recent.items();
             case SLOW -> slow.items();
@@ -150,7 +151,7 @@ public final class RecentRequests {
         return new Answer(
                 noted.sorted(Comparator.comparingLong(Noted::endMillis).reversed())
                         .map(this::describe)
-                        .filter(request -> mentions(request, question.text()))
+                        .filter(request -> mentions(request, text))
                         .limit(question.limit())
                         .toList());
     }
@@ -187,9 +188,8 @@ public final class RecentRequests {
                         : noted.spent().withSlowestDisk(map.get().label(noted.slowestDisk())));
     }
 
-    static boolean mentions(RecentRequest request, String part) {
-        String wanted = part.toLowerCase(Locale.ROOT);
-        return texts(request).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(wanted));
+    static boolean mentions(RecentRequest request, SearchText text) {
+        return text.is(request.method()) || text.isTime(request.time()) || text.isPartOf(texts(request));
     }
 
     private static Stream<String> texts(RecentRequest request) {
@@ -200,6 +200,7 @@ public final class RecentRequests {
                 request.target(),
                 request.account(),
                 request.principal(),
+                SearchText.sender(request.account(), request.principal(), request.claimed()),
                 request.key(),
                 request.claimed(),
                 request.from(),

@@ -63,6 +63,31 @@ class AuditSearchRouteTest extends TenantsFixture {
     }
 
     @Test
+    void aDisplayedValueFindsItsRecord() {
+        write(
+                event("one", "", "")
+                        .by(new AuditEvent.Who("campus", "lab", "arn:aws:iam::1:user/staff/ann", "AKIA1", ""))
+                        .succeeded(204),
+                event("two", "", "").refused(403, "AccessDenied", "no policy allows it"));
+        for (String query : List.of(
+                "text=%20ann@lab%20",
+                "principal=ann@lab",
+                "principal=%20arn:aws:iam::1:user/staff/ann",
+                "account=lab%C2%A0",
+                "text=%20AKIA1",
+                "request=one%20",
+                "target=s3://lab-data/one",
+                "text=2023-11-14T22:13:21Z",
+                "text=2023-11-14%2022:13:21",
+                "until=%202023-11-14T22:13:22Z%20")) {
+            assertThat(found(query)).as(query).containsExactly("one");
+        }
+        assertThat(found("text=403%20AccessDenied")).containsExactly("two");
+        assertThat(found("principal=anonymous")).containsExactly("two");
+        assertThat(found("principal=ann@shop")).isEmpty();
+    }
+
+    @Test
     void aTenantSeesOnlyItsSendersAndNoReasons() {
         Key head = user("office", "head", "tenant-admin");
         write(

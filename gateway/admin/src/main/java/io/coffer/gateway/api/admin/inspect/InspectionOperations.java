@@ -60,7 +60,7 @@ final class InspectionOperations {
 
     AuditPage searchAudit(AdminRequest request) throws AdminException, RequestException {
         long now = clock.millis();
-        long since = Times.past("since", request.parameter("since"), now).orElse(0);
+        long since = Times.past("since", request.parameter("since").strip(), now).orElse(0);
         Set<Series> series =
                 request.choice("series", Series.class).map(EnumSet::of).orElse(EnumSet.allOf(Series.class));
         String tenant = "";
@@ -74,7 +74,7 @@ final class InspectionOperations {
         AuditFilter filter = new AuditFilter(
                 tenant,
                 since,
-                Times.past("until", request.parameter("until"), now).orElse(Long.MAX_VALUE),
+                Times.past("until", request.parameter("until").strip(), now).orElse(Long.MAX_VALUE),
                 text(request, "account"),
                 text(request, "principal"),
                 text(request, "operation"),
