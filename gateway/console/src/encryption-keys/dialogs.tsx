@@ -3,6 +3,7 @@ import { admin, answer, type Schema } from "../api/admin";
 import { revised } from "../api/revisions";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
+import { NamesInput } from "../ui/nameInputs";
 import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
@@ -45,7 +46,7 @@ export function CreateKey({ onClose }: { onClose: () => void }) {
 
 export function ChangeKey({ action, of, onClose }: { action: Action; of: Key; onClose: () => void }) {
   const broad = of.users === "anybody" || of.users === "every-account";
-  const { values, text } = useForm({ scope: broad ? of.users : "", accounts: broad ? "" : of.users });
+  const { values, text, value } = useForm({ scope: broad ? of.users : "", accounts: broad ? "" : of.users });
   const users = values.scope || values.accounts;
   const params = { path: { keyId: of.keyId } };
   const shares = action === "share";
@@ -72,7 +73,7 @@ export function ChangeKey({ action, of, onClose }: { action: Action; of: Key; on
     >
       <Text size="sm">{t[`${action}Text`]}</Text>
       {shares && <NativeSelect label={t.users} data={scopes} data-autofocus {...text("scope")} />}
-      {shares && !values.scope && <TextInput label={t.accounts} description={t.accountsHint} {...text("accounts")} />}
+      {shares && !values.scope && <NamesInput label={t.accounts} description={t.accountsHint} {...value("accounts")} />}
     </RevisedDialog>
   );
 }

@@ -44,7 +44,19 @@ export default function EncryptionKeys() {
       {keys.data?.needsRewrap && <Warning title={t.earlierRootKey}>{t.earlierRootKeyText}</Warning>}
       {items.map((key) => {
         const stopped = rewrapOf(key, "stopped");
-        return stopped && <Warning key={key.keyId}>{t.stopped(nameOf(key), stopped.reason)}</Warning>;
+        const retry = () => open((close) => <ChangeKey action="rewrap" of={key} onClose={close} />);
+        return (
+          stopped && (
+            <Warning key={key.keyId}>
+              {t.stopped(nameOf(key), stopped.reason)}
+              {changes && actionsOf(key, hasRootKey).includes("rewrap") && (
+                <Button size="xs" variant="default" display="block" mt="xs" onClick={retry}>
+                  {t.rewrap}
+                </Button>
+              )}
+            </Warning>
+          )
+        );
       })}
       <EncryptionStatus />
       <DataTable<Key>

@@ -41,7 +41,8 @@ export const parsePercent = (text: string) => Number(/^(100|[1-9]\d?)\s*%?$/.exe
 const PER_SECOND = /\s*\/\s*s(ec)?$/i;
 const MIN_BANDWIDTH = 1024;
 
-export const parseRequestRate = (text: string) => parseCount(text.replace(PER_SECOND, "")) || Number.NaN;
+export const parseRequestRate = (text: string, locale: string) =>
+  parseCount(text.replace(PER_SECOND, ""), locale) || Number.NaN;
 
 /** Reads "10 MB/s", "10 MiB" or "100 Mbit/s" as bytes per second. "10 Mb/s" is refused, because it may mean bits or bytes. */
 export function parseBandwidth(text: string): number {

@@ -1,9 +1,10 @@
-import { Text, TextInput } from "@mantine/core";
+import { Text } from "@mantine/core";
 import { useState } from "react";
 import { admin } from "../api/admin";
 import { shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
+import { ReadingInput } from "../ui/ReadingInput";
 import { common } from "../ui/texts";
 import { about, type Field, type Holder, type Limits, routeOf, type Subject, useLimits } from "./family";
 import { t } from "./texts";
@@ -21,31 +22,29 @@ const holderOptions = ({ kind, name, account }: Holder) => [
 /** Sends only the fields that were edited, so that somebody else's change of the others is kept. */
 export function EditLimits({ limits, onClose, ...subject }: Props & { limits: Limits | null }) {
   const { family, holder } = subject;
-  const [typed, setTyped] = useState<Record<string, string>>({});
-  const [focused, setFocused] = useState("");
+  const [entered, setEntered] = useState<Record<string, number | undefined>>({});
   const read = (field: Field) => {
     const automatic = field.name === "entries" && (limits?.automaticEntries ?? true);
-    const stored = automatic ? 0 : (limits?.[field.name] ?? null);
-    const text = typed[field.name] ?? (stored === null ? "" : field.write(stored));
-    return { ...field, text, value: text.trim() ? field.parse(text.trim()) : undefined };
+    const stored = automatic ? 0 : (limits?.[field.name] ?? undefined);
+    return { ...field, value: field.name in entered ? entered[field.name] : stored };
   };
   const meters = family.meters.filter(({ name }) => name !== "buckets" || holder.kind !== "bucket").map(read);
   const fields = [...meters, ...family.options.map(read)];
-  const edited = fields.filter(({ name }) => name in typed);
+  const edited = fields.filter(({ name }) => name in entered);
   const body = {
     ...Object.fromEntries(edited.map(({ name, value }) => [name, value])),
     unset: edited.flatMap(({ name, value }) => (value === undefined ? name : [])).join(),
   };
-  const options = edited.map(({ option, text, value, write }) => [
+  const options = edited.map(({ option, value, notation }) => [
     option,
-    value === undefined ? "none" : Number.isNaN(value) ? text : write(value).replace(" ", ""),
+    value === undefined ? "none" : notation.write(value).replace(" ", ""),
   ]);
   const limited = meters.some(({ name, value }) => value !== undefined && (name !== "entries" || value !== 0));
   return (
     <FormDialog
       title={family.texts.of(holder.name)}
       submit={common.save}
-      disabled={!limited || edited.length === 0 || edited.some(({ value }) => Number.isNaN(value))}
+      disabled={!limited || edited.length === 0}
       command={shell(`coffer admin ${family.command} set`, holderOptions(holder), options)}
       onSubmit={() => admin.PATCH(routeOf(subject).path, { ...about(holder), body })}
       onClose={onClose}
@@ -53,16 +52,14 @@ export function EditLimits({ limits, onClose, ...subject }: Props & { limits: Li
       <Text size="sm" c="dimmed">
         {t.formText}
       </Text>
-      {fields.map(({ name, text, value, error }, index) => (
-        <TextInput
+      {fields.map(({ name, value, notation }, index) => (
+        <ReadingInput
           key={name}
           label={t.fields[name]}
           description={t.hints[name]}
-          error={Number.isNaN(value) && focused !== name && error}
-          value={text}
-          onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
-          onFocus={() => setFocused(name)}
-          onBlur={() => setFocused("")}
+          notation={notation}
+          value={value}
+          onChange={(read) => setEntered({ ...entered, [name]: read })}
           data-autofocus={index === 0 || undefined}
         />
       ))}

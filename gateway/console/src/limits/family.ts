@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { admin, type Schema } from "../api/admin";
 import type { Page } from "../api/queries";
 import { useSession } from "../session/useSession";
+import type { Notation } from "../ui/ReadingInput";
 import type { t } from "./texts";
 
 /** The tenant, account, user or bucket that is limited. */
@@ -21,10 +22,7 @@ export type Limits = Pick<Schema["ListedQuota"], "kind" | "name" | "setBy"> &
 export interface Field {
   name: keyof typeof t.fields;
   option: string;
-  /** Returns NaN for a wrong text. */
-  parse: (text: string) => number;
-  write: (value: number) => string;
-  error: string;
+  notation: Notation<number>;
 }
 
 /** A field with a use that counts towards it. */

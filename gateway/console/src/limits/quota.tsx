@@ -1,15 +1,34 @@
 import { admin, answer, type Schema } from "../api/admin";
-import { exactSize, parseCount, parsePercent, parseSize } from "../language/amounts";
-import { bytes, count } from "../language/format";
+import { parsePercent } from "../language/amounts";
+import { bytes, count, percent } from "../language/format";
+import { COUNT, reading, SIZE } from "../ui/amountInputs";
 import { bytesColumn } from "../ui/columns";
 import type { Column } from "../ui/DataTable";
 import { Fill, NEARLY_FULL } from "../ui/Fill";
+import type { Notation } from "../ui/ReadingInput";
 import { State } from "../ui/values";
 import { type Family, QUOTA_ROUTES } from "./family";
 import { t } from "./texts";
 
-const size = { parse: parseSize, write: exactSize, format: bytes, error: t.errors.size };
-const number = { parse: parseCount, write: String, format: count, error: t.errors.count };
+const size = { notation: SIZE, format: bytes };
+const number = { notation: COUNT, format: count };
+
+/** The admin API has 0 for the automatic limit. */
+const ENTRIES: Notation<number> = {
+  ...COUNT,
+  read: (text) => (text.trim().toLowerCase() === "auto" ? 0 : COUNT.read(text) || undefined),
+  write: (value) => (value ? `${value}` : "auto"),
+  explain: (value) => (value ? count(value) : ""),
+  remedy: t.errors.entries,
+};
+
+const PERCENT: Notation<number> = {
+  kind: "percent",
+  read: reading(parsePercent),
+  write: (value) => (value ? `${value}` : ""),
+  explain: (value) => percent(value / 100),
+  remedy: t.errors.percent,
+};
 
 export const QUOTA: Family = {
   command: "quota",
@@ -19,27 +38,10 @@ export const QUOTA: Family = {
   meters: [
     { name: "bytes", used: "usedBytes", option: "--bytes", ...size },
     { name: "objects", used: "usedObjects", option: "--objects", ...number },
-    {
-      name: "entries",
-      used: "usedEntries",
-      option: "--entries",
-      ...number,
-      // The admin API has 0 for the automatic limit.
-      parse: (text) => (text === "auto" ? 0 : parseCount(text) || Number.NaN),
-      write: (value) => (value ? `${value}` : "auto"),
-      error: t.errors.entries,
-    },
+    { name: "entries", used: "usedEntries", option: "--entries", notation: ENTRIES, format: count },
     { name: "buckets", used: "usedBuckets", option: "--buckets", ...number },
   ],
-  options: [
-    {
-      name: "softPercent",
-      option: "--soft-percent",
-      parse: parsePercent,
-      write: (value) => (value ? `${value}` : ""),
-      error: t.errors.percent,
-    },
-  ],
+  options: [{ name: "softPercent", option: "--soft-percent", notation: PERCENT }],
   state: (limits) => {
     const { state } = limits;
     const near = QUOTA.meters.some(({ name, used }) => (limits[used] ?? 0) >= NEARLY_FULL * (limits[name] || Infinity));

@@ -1,22 +1,24 @@
 import { admin, answer } from "../api/admin";
-import { exactSize, parseBandwidth, parseRequestRate } from "../language/amounts";
+import { parseRequestRate } from "../language/amounts";
+import { locale } from "../language/catalogue";
 import { bytes, count } from "../language/format";
+import { BANDWIDTH, COUNT, reading } from "../ui/amountInputs";
+import type { Notation } from "../ui/ReadingInput";
 import { type Family, RATE_ROUTES } from "./family";
 import { t } from "./texts";
 
-const requests = {
-  parse: parseRequestRate,
-  write: (value: number) => `${value}/s`,
-  format: (value: number) => `${count(value)}/s`,
-  error: t.errors.requestRate,
+const perSecond = (value: number) => `${count(value)}/s`;
+
+const REQUEST_RATE: Notation<number> = {
+  ...COUNT,
+  read: reading((text) => parseRequestRate(text, locale)),
+  write: (value) => `${value}/s`,
+  explain: perSecond,
+  remedy: t.errors.requestRate,
 };
 
-const bandwidth = {
-  parse: parseBandwidth,
-  write: (value: number) => `${exactSize(value)}/s`,
-  format: (value: number) => `${bytes(value)}/s`,
-  error: t.errors.bandwidth,
-};
+const requests = { notation: REQUEST_RATE, format: perSecond };
+const bandwidth = { notation: BANDWIDTH, format: (value: number) => `${bytes(value)}/s` };
 
 export const RATE_LIMIT: Family = {
   command: "rate-limit",

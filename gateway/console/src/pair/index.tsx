@@ -1,9 +1,9 @@
 import { Button } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
-import { ArrowLeftRight, CircleCheck } from "lucide-react";
+import { useQuery } from "@tanstack/react-query";
+import { ArrowLeftRight, Equal } from "lucide-react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
-import { sentence } from "../language/format";
+import { count, sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { numberColumn, sentenceColumn, textColumn, timeColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
@@ -92,21 +92,39 @@ export default function Pair() {
 }
 
 function Comparison() {
-  const comparison = useMutation({ mutationFn: () => answer(admin.POST("/v1/pair/verify")) });
+  const comparison = useQuery({
+    queryKey: ["pair-comparison"],
+    queryFn: () => answer(admin.POST("/v1/pair/verify")),
+    enabled: false,
+    retry: false,
+    gcTime: 0,
+  });
+  const { data, error, isFetching } = comparison;
   const compare = (
-    <Button size="xs" variant="default" loading={comparison.isPending} onClick={() => comparison.mutate()}>
+    <Button
+      size="xs"
+      variant="default"
+      loading={isFetching}
+      onClick={() => comparison.refetch({ cancelRefetch: false })}
+    >
       {t.compare}
     </Button>
   );
   return (
     <Section title={t.comparison} description={t.comparisonText} actions={compare}>
-      {comparison.error && <Failure error={comparison.error} />}
-      {comparison.data && (
+      {error && <Failure error={error} />}
+      {data && !error && !isFetching && (
         <DataTable<Schema["PairDifference"]>
           label={t.comparison}
-          rows={rowsOf({ ...comparison, refetch: () => comparison.mutate() }, ({ differences }) => differences)}
+          rows={rowsOf(comparison, ({ differences }) => differences)}
           rowKey={({ item }) => item}
-          empty={<Empty icon={CircleCheck} title={t.equal} />}
+          empty={
+            <Empty
+              icon={Equal}
+              title={data.items > 0 ? t.equal : t.nothingCompared}
+              text={t.compared(count(data.items))}
+            />
+          }
           columns={[textColumn(t.item, (row) => row.item), textColumn(t.difference, (row) => row.difference)]}
         />
       )}

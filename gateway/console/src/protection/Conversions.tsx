@@ -81,7 +81,8 @@ export function Conversions({ policies }: { policies: string[] }) {
 
 function ConvertBucket({ policies, onClose }: { policies: string[]; onClose: () => void }) {
   const form = useForm({ bucket: "", policy: "" });
-  const { bucket, policy } = form.values;
+  const { policy } = form.values;
+  const bucket = form.values.bucket.trim();
   return (
     <FormDialog
       title={t.convertBucket}

@@ -1,5 +1,8 @@
 import { Checkbox, NativeSelect, SegmentedControl, SimpleGrid, Stack, TextInput } from "@mantine/core";
 import { useAdmin } from "../api/admin";
+import { exactSize } from "../language/amounts";
+import { SIZE, SizeInput } from "../ui/amountInputs";
+import { NamesInput } from "../ui/nameInputs";
 import { type Definition, isPerSite, parseScheme, type Scheme, schemeName } from "./definition";
 import { t } from "./texts";
 
@@ -88,11 +91,11 @@ export function DefinitionFields({ value, onChange }: { value: Definition; onCha
           value={value.across}
           onChange={({ target }) => change({ across: target.value })}
         />
-        <TextInput
+        <NamesInput
           label={t.sites}
           placeholder={t.allSites}
           value={value.sites}
-          onChange={({ target }) => change({ sites: target.value })}
+          onChange={(sites) => change({ sites })}
         />
         <NativeSelect
           label={t.smallObjects}
@@ -100,11 +103,11 @@ export function DefinitionFields({ value, onChange }: { value: Definition; onCha
           value={value.small}
           onChange={({ target }) => change({ small: target.value })}
         />
-        <TextInput
+        <SizeInput
           label={t.smallBelow}
           placeholder={t.smallBelowExample}
-          value={value.smallBelow}
-          onChange={({ target }) => change({ smallBelow: target.value })}
+          value={SIZE.read(value.smallBelow)}
+          onChange={(size) => change({ smallBelow: size === undefined ? "" : exactSize(size).replace(" ", "") })}
         />
         {classes.size > 1 && (
           <>

@@ -69,7 +69,8 @@ export function SetDefault({
   onClose: () => void;
 }) {
   const form = useForm({ policy: initial, account: "" });
-  const { policy, account } = form.values;
+  const { policy } = form.values;
+  const account = form.values.account.trim();
   return (
     <FormDialog
       title={t.setDefault}

@@ -13,6 +13,7 @@ import { act } from "../ui/notices";
 import { menuColumn } from "../ui/RowMenu";
 import { useForm } from "../ui/useForm";
 import { Facts, Time } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import {
   DialogButton,
   FailureDetails,
@@ -36,6 +37,11 @@ interface Props {
 const POLL_MILLIS = 1000;
 
 const prove = (bucket: string) => admin.POST("/v1/buckets/{bucket}/adoption/prove", ofBucket(bucket));
+
+/** A pass over an empty bucket proves nothing. */
+const foundNothing = ({ state, versions, superseded }: Adoption) => state === "proved" && versions + superseded === 0;
+
+const stateOf = (adoption: Adoption) => (foundNothing(adoption) ? "empty" : adoption.state);
 
 export function Adoptions() {
   const { may } = useSession();
@@ -78,7 +84,7 @@ export function Adoptions() {
       columns={[
         textColumn(t.bucket, (row) => row.bucket),
         textColumn(t.source, (row) => row.source, { wideOnly: true }),
-        STATE,
+        { ...STATE, width: 176, cell: (row) => <StateBadge state={stateOf(row)} /> },
         numberColumn(t.versions, (row) => row.versions, { wideOnly: true }),
         bytesColumn(t.size, (row) => row.bytes, { wideOnly: true }),
         bytesColumn(t.copied, (row) => row.copiedBytes, { wideOnly: true }),
@@ -96,7 +102,7 @@ function Progress({ of }: { of: Adoption }) {
     <>
       <Facts
         facts={[
-          [t.state, <StateBadge key="state" state={of.state} />],
+          [t.state, <StateBadge key="state" state={stateOf(of)} />],
           [t.versions, `${count(of.versions)} (${bytes(of.bytes)})`],
           [t.copiedInPass, `${count(of.copiedVersions)} (${bytes(of.copiedBytes)})`],
           [t.superseded, count(of.superseded)],
@@ -104,6 +110,7 @@ function Progress({ of }: { of: Adoption }) {
           [t.writeBack, <StateBadge key="writeBack" state={of.writeBack} />],
         ]}
       />
+      {foundNothing(of) && <Warning>{t.nothingFound}</Warning>}
       <FailureDetails of={of} />
     </>
   );
@@ -139,10 +146,13 @@ function Start({ onClose }: { onClose: () => void }) {
 }
 
 /** Waits for a new proof first, because clients may have written to the old store since the last one. */
-function Finish({ of: { bucket }, onClose }: Props) {
-  const [progress, setProgress] = useState<Adoption>();
+function Finish({ of, onClose }: Props) {
+  const { bucket } = of;
+  const [progress, setProgress] = useState(foundNothing(of) ? of : undefined);
+  const [ending, setEnding] = useState(false);
   const isOpen = useIsOpen();
   const finish = async () => {
+    setEnding(false);
     await prove(bucket);
     let status: Adoption;
     do {
@@ -152,6 +162,7 @@ function Finish({ of: { bucket }, onClose }: Props) {
       setProgress(status);
     } while (status.busy && !status.failure);
     if (status.state !== "proved") throw new Error(t.noProof);
+    setEnding(true);
     await admin.POST("/v1/buckets/{bucket}/adoption/finish", ofBucket(bucket));
   };
   return (
@@ -161,6 +172,7 @@ function Finish({ of: { bucket }, onClose }: Props) {
       submit={t.finish}
       confirmWith={bucket}
       onClose={onClose}
+      stoppable={!ending}
       onDone={() => isOpen() && onClose()}
       onSubmit={finish}
       command={shell("coffer admin adopt finish", bucket)}

@@ -1,4 +1,4 @@
-import { Menu, Text, TextInput } from "@mantine/core";
+import { Menu, Text } from "@mantine/core";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { NONE, revised } from "../api/revisions";
@@ -7,6 +7,7 @@ import { shell } from "../ui/Command";
 import { textColumn } from "../ui/columns";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
+import { NamesInput, PlaceInput } from "../ui/nameInputs";
 import { RevisedDialog } from "../ui/RevisedDialog";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
@@ -55,9 +56,9 @@ export function RemoteBuckets() {
 }
 
 function Assign({ before, onClose }: { before?: Claim; onClose: () => void }) {
-  const form = useForm({ place: before ? placeOf(before) : "", accounts: before?.accounts.join(", ") ?? "" });
+  const form = useForm({ place: before ? placeOf(before) : "", accounts: before?.accounts.join() ?? "" });
   const { place, accounts } = form.values;
-  const [remote = "", name = "", ...rest] = place.trim().split("/");
+  const [remote = "", name = "", ...rest] = place.trim().replace(/\/$/, "").split("/");
   const read = async () => {
     const { items } = await answer(admin.GET("/v1/remote-buckets"));
     const namesakes = items.filter(({ bucket }) => bucket.toLowerCase() === name.toLowerCase());
@@ -68,24 +69,24 @@ function Assign({ before, onClose }: { before?: Claim; onClose: () => void }) {
     <RevisedDialog
       title={t.assign}
       submit={common.save}
-      disabled={!remote || !name || rest.length > 0}
       onClose={onClose}
       revision={before ? before.revision : NONE}
       subject={place.trim()}
       read={read}
-      mine={{ remote, bucket: name, accounts: accounts.split(/[\s,]+/).filter(Boolean) }}
+      mine={{ remote, bucket: name, accounts: accounts.split(",") }}
       onSubmit={(headers) => admin.PUT(ROUTE, { params: { path: { remote, name } }, headers, body: { accounts } })}
-      command={shell("coffer admin remote assign", place.trim(), accounts)}
+      command={shell("coffer admin remote assign", `${remote}/${name}`, accounts)}
     >
-      <TextInput
+      <PlaceInput
         label={t.remoteBucket}
         description={t.sourceHint}
         required
+        error={place !== "" && (!remote || !name || rest.length > 0) && t.notRemoteBucket}
         readOnly={before !== undefined}
         data-autofocus
-        {...form.text("place")}
+        {...form.value("place")}
       />
-      <TextInput label={t.accounts} description={t.assignHint} required {...form.text("accounts")} />
+      <NamesInput label={t.accounts} description={t.assignHint} required {...form.value("accounts")} />
     </RevisedDialog>
   );
 }

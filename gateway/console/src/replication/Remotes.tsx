@@ -3,13 +3,14 @@ import { useState } from "react";
 import { admin, type Schema, useAdmin } from "../api/admin";
 import { rowsOf } from "../api/queries";
 import { NONE, replacing } from "../api/revisions";
-import { exactSize, parseBandwidth } from "../language/amounts";
 import { bytes } from "../language/format";
 import { useSession } from "../session/useSession";
+import { BandwidthInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { numberColumn, textColumn } from "../ui/columns";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
+import { NamesInput } from "../ui/nameInputs";
 import { act } from "../ui/notices";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
@@ -82,11 +83,11 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
     accessKey: before?.accessKey ?? "",
     secretKey: "",
     region: before?.region ?? "us-east-1",
-    accounts: before?.accounts.join(", ") ?? "",
-    bandwidth: before?.bytesPerSecond ? `${exactSize(before.bytesPerSecond)}/s` : "",
+    accounts: before?.accounts.join() ?? "",
     ca: "",
   };
-  const { values: form, text } = useForm(initial);
+  const { values: form, text, value } = useForm(initial);
+  const [bandwidth, setBandwidth] = useState(before?.bytesPerSecond || undefined);
   const [virtualHosts, setVirtualHosts] = useState(before?.virtualHosts ?? false);
   const [unencrypted, setUnencrypted] = useState(before?.allowUnencrypted ?? false);
   const changed = (member: keyof typeof form) =>
@@ -94,7 +95,6 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
   const name = form.name.trim();
   const remotes = useAdmin("get", "/v1/remotes").data?.items;
   const taken = !before && remotes?.some((remote) => remote.name === name);
-  const bandwidth = changed("bandwidth");
   const body = {
     endpoint: changed("endpoint"),
     accessKey: changed("accessKey"),
@@ -104,9 +104,8 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
     ca: changed("ca"),
     virtualHosts: virtualHosts === (before?.virtualHosts ?? false) ? undefined : virtualHosts,
     allowUnencrypted: unencrypted === (before?.allowUnencrypted ?? false) ? undefined : unencrypted,
-    bytesPerSecond: bandwidth === undefined ? undefined : ["", "0"].includes(bandwidth) ? 0 : parseBandwidth(bandwidth),
+    bytesPerSecond: (bandwidth ?? 0) === (before?.bytesPerSecond ?? 0) ? undefined : (bandwidth ?? 0),
   };
-  const unreadable = Number.isNaN(body.bytesPerSecond);
   const needsSecret = !before || body.endpoint !== undefined || body.accessKey !== undefined;
   const command = shell(
     "coffer admin remote set",
@@ -118,14 +117,14 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
     body.virtualHosts !== undefined && (virtualHosts ? "--virtual-hosts" : "--no-virtual-hosts"),
     body.allowUnencrypted !== undefined && (unencrypted ? "--allow-unencrypted" : "--no-allow-unencrypted"),
     body.accounts !== undefined && ["--for", body.accounts || "-"],
-    bandwidth !== undefined && !unreadable && ["--bandwidth", body.bytesPerSecond && `${body.bytesPerSecond}B`],
+    body.bytesPerSecond !== undefined && ["--bandwidth", bandwidth ? `${bandwidth}B` : "0"],
   );
   return (
     <FormDialog
       title={before ? `${common.edit}: ${name}` : t.addRemote}
       size="lg"
       submit={common.save}
-      disabled={taken || unreadable}
+      disabled={taken}
       onClose={onClose}
       onSubmit={() =>
         replacing(before ? undefined : NONE, (headers) =>
@@ -146,14 +145,9 @@ function SetRemote({ before, onClose }: { before?: Remote; onClose: () => void }
           {...text("secretKey")}
         />
         <TextInput label={t.region} required {...text("region")} />
-        <TextInput
-          label={t.bandwidth}
-          placeholder={t.unlimited}
-          error={unreadable && t.bandwidthHint}
-          {...text("bandwidth")}
-        />
+        <BandwidthInput label={t.bandwidth} placeholder={t.unlimited} value={bandwidth} onChange={setBandwidth} />
       </SimpleGrid>
-      <TextInput label={t.accounts} description={t.accountsHint} {...text("accounts")} />
+      <NamesInput label={t.accounts} description={t.accountsHint} {...value("accounts")} />
       <Textarea label={t.ca} placeholder={before && t.unchanged} rows={2} {...text("ca")} />
       <Checkbox
         label={t.virtualHosts}

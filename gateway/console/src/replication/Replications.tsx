@@ -10,6 +10,7 @@ import { numberColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
 import { Dialog, FormDialog, useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
+import { KeyInput } from "../ui/nameInputs";
 import { RevisedDialog } from "../ui/RevisedDialog";
 import { menuColumn } from "../ui/RowMenu";
 import { useForm } from "../ui/useForm";
@@ -146,7 +147,7 @@ function Start({ given, onClose }: { given?: string; onClose: () => void }) {
       <Text size="sm">{t.startText}</Text>
       {!given && <TextInput label={t.bucket} required data-autofocus {...form.text("typed")} />}
       <RemoteBucketInput label={t.destination} description={t.destinationHint} {...form.value("to")} />
-      <TextInput label={t.prefix} {...form.text("prefix")} />
+      <KeyInput bucket={bucket} label={t.prefix} {...form.value("prefix")} />
     </RevisedDialog>
   );
 }

@@ -6,6 +6,7 @@ import { shell } from "../ui/Command";
 import { stateColumn, textColumn } from "../ui/columns";
 import { FormDialog, useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
+import { NamesInput } from "../ui/nameInputs";
 import { menuColumn } from "../ui/RowMenu";
 import { useForm } from "../ui/useForm";
 import { DialogButton } from "./parts";
@@ -77,7 +78,11 @@ function Allow({ rule, onClose }: { rule?: Exit; onClose: () => void }) {
         ]}
         {...form.text("scope")}
       />
-      <TextInput label={ofBucket ? t.bucket : t.sites} required data-autofocus {...form.text("source")} />
+      {ofBucket ? (
+        <TextInput label={t.bucket} required data-autofocus {...form.text("source")} />
+      ) : (
+        <NamesInput label={t.sites} required {...form.value("source")} />
+      )}
       <TextInput
         label={t.destination}
         description={ofBucket ? t.destinationHint : t.remoteHint}

@@ -34,10 +34,11 @@ function plus(sums: Sums, page: Schema["ComparedPage"]): Sums {
   };
 }
 
-function verdictOf({ complete, found }: Sums): string {
+function verdictOf({ complete, equal, found }: Sums): string {
   if (!complete) return t.incomplete;
   if (found.different) return t.sidesDiffer;
-  return found.waiting ? t.stillWaiting : t.allArrived;
+  if (found.waiting) return t.stillWaiting;
+  return equal || found.archived ? t.allArrived : t.nothingCompared;
 }
 
 /** Compares a bucket with its destination page by page, for as long as the dialog is open. */
@@ -64,6 +65,7 @@ export function Verify({ of, onClose }: { of: Schema["ListedReplication"]; onClo
       size="lg"
       submit={t.verify}
       onClose={onClose}
+      stoppable
       onDone={() => undefined}
       onSubmit={compare}
       command={shell("coffer admin replication verify", bucket, destination, content && "--content")}

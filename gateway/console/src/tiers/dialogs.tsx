@@ -3,6 +3,7 @@ import { useState } from "react";
 import { admin, answer } from "../api/admin";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
+import { PlaceInput } from "../ui/nameInputs";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
 import { t } from "./texts";
@@ -64,7 +65,7 @@ export function AddTier({ onClose }: { onClose: () => void }) {
   const remoteArchive = ["GLACIER", "DEEP_ARCHIVE"].includes(remoteClass.trim());
   const archive = chosenArchive || remoteArchive;
   const remote = kind === "remote";
-  const body = remote ? { place: where.trim(), archive, remoteClass: remoteClass.trim() } : { policy: where.trim() };
+  const body = remote ? { place: where, archive, remoteClass: remoteClass.trim() } : { policy: where.trim() };
   return (
     <FormDialog
       title={t.add}
@@ -95,12 +96,11 @@ export function AddTier({ onClose }: { onClose: () => void }) {
         ]}
         {...form.text("kind")}
       />
-      <TextInput
-        label={remote ? t.place : t.policy}
-        description={remote ? t.placeHint : "ec-8+3"}
-        required
-        {...form.text("where")}
-      />
+      {remote ? (
+        <PlaceInput label={t.place} description={t.placeHint} required {...form.value("where")} />
+      ) : (
+        <TextInput label={t.policy} description="ec-8+3" required {...form.text("where")} />
+      )}
       {remote && (
         <TextInput
           label={t.remoteClass}

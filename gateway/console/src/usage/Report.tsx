@@ -27,7 +27,7 @@ export function Report({ on }: { on?: Subject }) {
   const selection = period && { ...(on ?? addressed), ...period };
   return (
     <>
-      <Group gap="xs">
+      <Group gap="xs" align="flex-start">
         {fields}
         {LEVELS.map((level) => (
           <Filter key={level} level={level} />

@@ -1,7 +1,9 @@
-import { Group, NativeSelect, Paper } from "@mantine/core";
+import { Button, Group, NativeSelect, Paper } from "@mantine/core";
 import { ReceiptText, Tags } from "lucide-react";
+import { Link } from "react-router";
 import { isRefusal } from "../api/http";
 import { usePages } from "../api/queries";
+import { useSession } from "../session/useSession";
 import { AsCommand, shell } from "../ui/Command";
 import { stateColumn, textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
@@ -32,6 +34,7 @@ const COLUMNS: Column<Statement>[] = [
 export function Statements() {
   const [month, setMonth] = useMonth();
   const rows = usePages(["statements", month], statementPages({ month }));
+  const { may } = useSession();
   const unpriced = isRefusal(rows.error, "NoSuchPriceList");
   return (
     <>
@@ -46,7 +49,13 @@ export function Statements() {
       </Group>
       {unpriced ? (
         <Paper withBorder>
-          <Empty icon={Tags} title={t.noPricesForMonth} text={t.noPricesText} />
+          <Empty icon={Tags} title={t.noPricesForMonth} text={t.noPricesText}>
+            {may("PutPrices") && (
+              <Button component={Link} to="/usage/prices">
+                {t.setPrices}
+              </Button>
+            )}
+          </Empty>
         </Paper>
       ) : (
         <DataTable

@@ -1,5 +1,6 @@
-import { NativeSelect, TextInput } from "@mantine/core";
+import { NativeSelect } from "@mantine/core";
 import { useState } from "react";
+import { DayInput } from "../ui/timeInputs";
 import { useParameter } from "../ui/useParameter";
 import { addMonths, isMonth, monthOptions, thisMonth } from "./months";
 import { t } from "./texts";
@@ -39,7 +40,7 @@ export function usePeriod() {
   const choice = given || thisMonth();
   const [from, to] = bounds(choice, now);
   const period: Period | undefined = from < to ? { from: iso(from), to: iso(to) } : undefined;
-  const [first, last] = choice.split(THROUGH);
+  const [first = "", last] = choice.split(THROUGH);
   const sameDays = period ? dayOf(from) + THROUGH + dayOf(to - 1) : THROUGH;
   const fields = (
     <>
@@ -55,18 +56,8 @@ export function usePeriod() {
       />
       {last !== undefined && (
         <>
-          <TextInput
-            type="date"
-            aria-label={t.firstDay}
-            defaultValue={first}
-            onChange={({ target }) => choose(target.value + THROUGH + last)}
-          />
-          <TextInput
-            type="date"
-            aria-label={t.lastDayOfPeriod}
-            defaultValue={last}
-            onChange={({ target }) => choose(first + THROUGH + target.value)}
-          />
+          <DayInput aria-label={t.firstDay} value={first} onChange={(day) => choose(day + THROUGH + last)} />
+          <DayInput aria-label={t.lastDayOfPeriod} value={last} onChange={(day) => choose(first + THROUGH + day)} />
         </>
       )}
     </>

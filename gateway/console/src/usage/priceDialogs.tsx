@@ -4,10 +4,11 @@ import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { NONE, revised } from "../api/revisions";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
+import { TextReadingInput } from "../ui/nameInputs";
 import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { ITEMS, type Item, itemName, REQUESTS, TRAFFIC, unitOf } from "./items";
-import { editablePrice, parsePrice } from "./money";
+import { editablePrice, priceNotation } from "./money";
 import { monthName, monthOptions, thisMonth } from "./months";
 import { t } from "./texts";
 
@@ -29,26 +30,22 @@ function useConsent(month: string) {
   return { force, missing: needed && !force, box };
 }
 
-const isInvalid = (typed: string) => typed.trim() !== "" && !parsePrice(typed);
-
-/** The typed prices of items or of policies. */
-function useTypedPrices(initial: [name: string, price: string][]) {
-  const [typed, setTyped] = useState(new Map(initial.map(([name, price]) => [name, editablePrice(price)])));
-  const price = (name: string) => parsePrice(typed.get(name) ?? "");
+/** The prices of items or of policies. */
+function usePrices(initial: [name: string, price: string][], currency: string) {
+  const [prices, setPrices] = useState(new Map(initial));
   return {
-    price,
-    invalid: [...typed.values()].some(isInvalid),
-    given: Object.fromEntries([...typed.keys()].filter(price).map((name) => [name, String(price(name))])),
+    price: (name: string) => prices.get(name) || undefined,
+    given: Object.fromEntries([...prices].filter(([, price]) => price)),
     field: (name: string, label: string, unit: string, placeholder: string) => (
-      <TextInput
+      <TextReadingInput
         key={name}
         label={label}
         description={t.per(unit)}
         placeholder={placeholder}
         inputMode="decimal"
-        value={typed.get(name) ?? ""}
-        error={isInvalid(typed.get(name) ?? "") && t.badPrice}
-        onChange={(event) => setTyped(new Map(typed).set(name, event.target.value))}
+        notation={priceNotation(currency.trim())}
+        value={prices.get(name) ?? ""}
+        onChange={(price) => setPrices(new Map(prices).set(name, price))}
       />
     ),
   };
@@ -60,8 +57,11 @@ export function EditPrices({ month: proposed, base, onClose }: Props & { base: P
   const [month, setMonth] = useState(proposed);
   const [currency, setCurrency] = useState(base?.currency ?? "");
   const [unit, setUnit] = useState(base?.unit ?? "GiB");
-  const items = useTypedPrices(ITEMS.map((item) => [item, base && Number(base[item]) ? base[item] : ""]));
-  const policies = useTypedPrices(Object.entries(base?.policies ?? {}));
+  const items = usePrices(
+    ITEMS.map((item) => [item, base && Number(base[item]) ? base[item] : ""]),
+    currency,
+  );
+  const policies = usePrices(Object.entries(base?.policies ?? {}), currency);
   const existing = useAdmin("get", "/v1/protection/policies").data?.items.map((policy) => policy.name) ?? [];
   const names = [...new Set([...existing, ...Object.keys(base?.policies ?? {})])].sort();
   const { force, missing, box } = useConsent(month);
@@ -75,7 +75,7 @@ export function EditPrices({ month: proposed, base, onClose }: Props & { base: P
       size="lg"
       submit={common.save}
       onClose={onClose}
-      disabled={missing || items.invalid || policies.invalid}
+      disabled={missing}
       revision={editing ? base.revision : NONE}
       subject={month}
       read={read}

@@ -78,12 +78,9 @@ export const de: typeof en = {
   },
   errors: {
     size: "Geben Sie eine Zahl mit höchstens zwei Nachkommastellen und eine Einheit wie MiB, GB oder TiB ein.",
-    count: "Geben Sie eine ganze Zahl ohne Trennzeichen ein.",
-    entries: "Geben Sie auto oder eine ganze Zahl ab 1 ohne Trennzeichen ein.",
+    entries: "Geben Sie auto oder eine ganze Zahl ab 1 ein.",
     percent: "Geben Sie eine ganze Zahl von 1 bis 100 ein.",
-    requestRate: "Geben Sie eine ganze Zahl ab 1 ohne Trennzeichen ein.",
-    bandwidth:
-      "Geben Sie mindestens 1 KiB/s ein, mit höchstens zwei Nachkommastellen und einer Einheit wie MB/s für Bytes oder Mbit/s für Bits.",
+    requestRate: "Geben Sie eine ganze Zahl ab 1 ein.",
   },
   used: "Genutzt",
   nearest: "Knappste Grenze",

@@ -74,12 +74,9 @@ export const en = {
   },
   errors: {
     size: "Enter a number with at most two decimals, and a unit such as MiB, GB or TiB.",
-    count: "Enter a whole number without separators.",
-    entries: "Enter auto, or a whole number of at least 1 without separators.",
+    entries: "Enter auto, or a whole number of at least 1.",
     percent: "Enter a whole number from 1 to 100.",
-    requestRate: "Enter a whole number of at least 1, without separators.",
-    bandwidth:
-      "Enter at least 1 KiB/s, with at most two decimals and a unit such as MB/s for bytes or Mbit/s for bits.",
+    requestRate: "Enter a whole number of at least 1.",
   },
   used: "Used",
   nearest: "Closest limit",

@@ -79,11 +79,9 @@ export const ko: typeof en = {
   },
   errors: {
     size: "소수점 이하 두 자리까지의 숫자와 MiB, GB, TiB 같은 단위를 입력하세요.",
-    count: "구분 기호 없이 정수를 입력하세요.",
-    entries: "auto 또는 구분 기호 없는 1 이상의 정수를 입력하세요.",
+    entries: "auto 또는 1 이상의 정수를 입력하세요.",
     percent: "1에서 100 사이의 정수를 입력하세요.",
-    requestRate: "구분 기호 없이 1 이상의 정수를 입력하세요.",
-    bandwidth: "1 KiB/s 이상의 값을 소수점 이하 두 자리까지, MB/s(바이트)나 Mbit/s(비트) 같은 단위와 함께 입력하세요.",
+    requestRate: "1 이상의 정수를 입력하세요.",
   },
   used: "사용률",
   nearest: "가장 근접한 한도",

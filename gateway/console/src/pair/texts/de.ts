@@ -46,5 +46,7 @@ export const de: typeof en = {
     "Vergleicht Identitäten und Einstellungen. Der Befehl „coffer admin pair verify“ vergleicht auch alle Objekte.",
   compare: "Jetzt vergleichen",
   equal: "Identitäten und Einstellungen sind gleich",
+  nothingCompared: "Es gab nichts zu vergleichen",
+  compared: (items) => `Verglichene Identitäten und Buckets: ${items}. Objekte wurden nicht verglichen.`,
   difference: "Unterschied",
 };

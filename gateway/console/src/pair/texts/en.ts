@@ -41,5 +41,7 @@ export const en = {
   comparisonText: "Compares identities and settings. The command “coffer admin pair verify” also compares all objects.",
   compare: "Compare now",
   equal: "Identities and settings are equal",
+  nothingCompared: "There was nothing to compare",
+  compared: (items: string) => `Identities and buckets compared: ${items}. No objects were compared.`,
   difference: "Difference",
 };

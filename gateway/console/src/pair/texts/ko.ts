@@ -44,5 +44,7 @@ export const ko: typeof en = {
   comparisonText: "자격 증명과 설정을 비교합니다. “coffer admin pair verify” 명령은 모든 객체도 비교합니다.",
   compare: "지금 비교",
   equal: "자격 증명과 설정이 같습니다",
+  nothingCompared: "비교할 항목이 없습니다",
+  compared: (items) => `비교한 자격 증명과 버킷: ${items}개. 객체는 비교하지 않았습니다.`,
   difference: "차이",
 };

@@ -67,6 +67,7 @@ export const de: typeof en = {
   prices: "Preise",
   priceList: "Preisliste",
   pricesPurpose: "Jede Preisliste gilt ab ihrem ersten Monat, bis die nächste beginnt.",
+  setPrices: "Preise festlegen",
   newPrices: "Neue Preisliste",
   noPrices: "Keine Preisliste",
   noPricesForMonth: "Keine Preisliste für diesen Monat",

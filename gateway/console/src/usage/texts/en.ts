@@ -65,6 +65,7 @@ export const en = {
   prices: "Prices",
   priceList: "Price list",
   pricesPurpose: "Each price list applies from its first month until the next one begins.",
+  setPrices: "Set prices",
   newPrices: "New price list",
   noPrices: "No price list",
   noPricesForMonth: "No price list for this month",

@@ -67,6 +67,7 @@ export const ko: typeof en = {
   prices: "요금",
   priceList: "요금표",
   pricesPurpose: "각 요금표는 시작 월부터 다음 요금표가 시작될 때까지 적용됩니다.",
+  setPrices: "가격 설정",
   newPrices: "새 요금표",
   noPrices: "요금표가 없습니다",
   noPricesForMonth: "이 달에 적용되는 요금표가 없습니다",

@@ -151,8 +151,7 @@ final class LimitsConsoleIT {
         tom.button("Edit the rate limit").click();
         tom.field("Upload rate").fill("100 Mb/s");
         tom.field("Reads").fill("500/s");
-        assertThat(tom.text("Mbit/s for bits")).isVisible();
-        assertThat(tom.button("Save")).isDisabled();
+        assertRefused(tom, "Upload rate", "with a unit such as MB/s or Mbit/s");
         tom.field("Upload rate").fill("100 Mbit/s");
         assertThat(tom.page().getByRole(AriaRole.DIALOG))
                 .containsText("rate-limit set --account " + account + " --user tom --reads 500/s --bytes-in 12.5MB/s");
@@ -201,12 +200,17 @@ final class LimitsConsoleIT {
         owner.go("/buckets/" + bucket + "/settings").button("Edit the quota").click();
         owner.field("Size").fill("1,000 GB");
         owner.field("Warning level in percent").fill("50");
-        assertThat(owner.text("at most two decimals")).isVisible();
+        assertThat(owner.text("Enter a size with its unit")).isVisible();
         assertThat(owner.button("Save")).isDisabled();
+        owner.field("Objects").fill("1,024");
+        owner.field("Size").fill("20");
+        assertRefused(owner, "Size", "Enter a size with its unit");
+        assertThat(owner.page().getByRole(AriaRole.DIALOG)).containsText("--objects 1024");
+        owner.field("Objects").clear();
         owner.field("Size").fill("1,5 kib");
         assertThat(owner.button("Save")).isEnabled();
         assertThat(owner.page().getByRole(AriaRole.DIALOG))
-                .containsText("quota set --bucket " + bucket + " --bytes 1.5KiB --soft-percent 50");
+                .containsText("quota set --bucket " + bucket + " --bytes 1.5KiB --objects none --soft-percent 50");
         owner.assertAccessible();
         submit(owner, "Save");
         assertThat(card(owner)).containsText("1 KiB of 1.5 KiB");
@@ -234,6 +238,13 @@ final class LimitsConsoleIT {
         assertThat(operator.page().getByRole(AriaRole.DIALOG)).containsText("--tenant " + tenant + " --entries none");
         submit(operator, "Save");
         assertThat(card(operator)).not().containsText("Metadata entries");
+    }
+
+    private static void assertRefused(Console console, String field, String remedy) {
+        console.button("Save").click();
+        assertThat(console.field(field)).isFocused();
+        assertThat(console.field(field)).hasAttribute("aria-invalid", "true");
+        assertThat(console.text(remedy)).isVisible();
     }
 
     private static Locator card(Console console) {

@@ -49,6 +49,7 @@ final class PairConsoleIT {
                     .contains("belongs to the pair");
             console.button("Compare now").click();
             assertThat(console.text("Identities and settings are equal")).isVisible();
+            assertThat(console.text("No objects were compared")).isVisible();
             console.assertAccessible();
 
             west.kill();

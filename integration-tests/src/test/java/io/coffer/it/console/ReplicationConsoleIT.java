@@ -35,7 +35,7 @@ final class ReplicationConsoleIT {
                 Store store =
                         new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
                 Console console = CHROMIUM.open(process.admin())) {
-            for (String bucket : List.of("photos", "copies", "old", "moved", "abandoned")) {
+            for (String bucket : List.of("photos", "copies", "old", "moved", "abandoned", "empty", "void")) {
                 store.s3().createBucket(create -> create.bucket(bucket));
                 store.s3()
                         .putBucketVersioning(put ->
@@ -47,6 +47,7 @@ final class ReplicationConsoleIT {
             assignAndFree(console, store);
             adopt(console, store);
             abort(console);
+            checkNothing(console);
             removeRemote(console, store);
         }
     }
@@ -166,6 +167,33 @@ final class ReplicationConsoleIT {
         assertThat(dialog(console)).containsText("The old store may lack writes");
         dialog(console).getByRole(AriaRole.CHECKBOX).check();
         console.button("Abort").click();
+        assertThat(adoptions(console)).containsText("No bucket is moving in");
+    }
+
+    private static void checkNothing(Console console) {
+        console.button("Replicate a bucket").click();
+        console.field("Bucket").fill("empty");
+        console.field("Destination").fill("void");
+        console.page().keyboard().press("Tab");
+        console.button("Start").click();
+        console.choose("empty → void", "Verify");
+        console.button("Verify").click();
+        assertThat(dialog(console)).containsText("Nothing was compared");
+        console.button("Close").click();
+        console.choose("empty → void", "Stop");
+        console.field("Type “empty” to confirm").fill("empty");
+        console.button("Stop").click();
+        assertThat(dialog(console)).isHidden();
+
+        console.button("Adopt a bucket").click();
+        console.field("Old bucket").fill("self/empty");
+        console.field("Bucket").fill("void");
+        console.button("Start").click();
+        assertThat(adoptions(console)).containsText("No objects found");
+        console.choose("void", "Finish");
+        assertThat(dialog(console)).containsText("found no objects in the old bucket");
+        console.field("Type “void” to confirm").fill("void");
+        console.button("Finish").click();
         assertThat(adoptions(console)).containsText("No bucket is moving in");
     }
 

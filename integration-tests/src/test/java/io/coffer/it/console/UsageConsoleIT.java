@@ -73,7 +73,10 @@ final class UsageConsoleIT {
         operator.go("/usage/prices").button("New price list").click();
         operator.field("Currency").fill("eur");
         operator.field("Traffic out").fill("1,000");
-        assertThat(operator.button("Save")).isDisabled();
+        operator.button("Save").click();
+        assertThat(operator.field("Traffic out")).hasAttribute("aria-invalid", "true");
+        operator.field("Traffic out").fill("€1,000.25 / GiB");
+        assertThat(operator.page().getByRole(AriaRole.DIALOG)).containsText("--bytes-out 1000.25");
         operator.field("Traffic out").fill("512,5");
         assertThat(operator.page().getByRole(AriaRole.DIALOG)).containsText("--bytes-out 512.5");
 

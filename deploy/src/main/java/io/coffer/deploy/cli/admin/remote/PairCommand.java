@@ -151,8 +151,12 @@ public final class PairCommand extends Noun {
         }
         long different = result.path("different").asLong();
         long versions = result.path("differentVersions").asLong();
+        long compared = result.path("equalVersions").asLong() + result.path("archivedVersions").asLong();
         if (admin.printsJson()) {
             admin.print(result);
+        } else if (different + versions == 0 && compared == 0) {
+            admin.print("%d identities and buckets are equal. No objects were compared, because neither site has any."
+                    .formatted(result.path("items").asLong()));
         } else if (different + versions == 0) {
             admin.print("The sites are equal: %d identities and buckets, and %d versions%s.%s"
                     .formatted(

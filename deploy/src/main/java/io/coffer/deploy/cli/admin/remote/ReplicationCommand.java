@@ -156,6 +156,10 @@ public final class ReplicationCommand extends Noun {
                             result.path("different").asLong(),
                             result.path("waiting").asLong(),
                             result.path("onlyAtDestination").asLong()));
+            if (equal && result.path("equal").asLong() + result.path("archived").asLong(0) == 0) {
+                admin.print("Nothing was compared: the bucket has no version that the rules cover.");
+                return 0;
+            }
             admin.print(
                     equal
                             ? "The destination has every version that the rules cover"
