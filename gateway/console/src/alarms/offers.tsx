@@ -1,8 +1,9 @@
 import { Button } from "@mantine/core";
 import { lazy, Suspense } from "react";
-import { admin, type Schema, useAdmin } from "../api/admin";
+import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { recoveryAddress, windowAddress } from "../buckets/useBuckets";
 import { isSingle } from "../hardware/inventory";
+import { resumed } from "../hardware/resumed";
 import { t as hardware } from "../hardware/texts";
 import { TASKS, type Task } from "../palette/tasks";
 import { Acknowledge } from "../recovery/Acknowledge";
@@ -155,9 +156,10 @@ export function useOffer(cause: Cause): Offer | undefined {
 
 function Resume({ host }: { host: string }) {
   if (!useSession().may("ResumeHost")) return null;
-  const resume = () => admin.POST("/v1/hosts/{host}/resume", { params: { path: { host } } });
+  const resume = async () =>
+    (await answer(admin.POST("/v1/hosts/{host}/resume", { params: { path: { host } } }))).state;
   return (
-    <Button variant="default" size="xs" onClick={() => act(resume, hardware.undrained(host))}>
+    <Button variant="default" size="xs" onClick={() => act(resume, resumed(host))}>
       {hardware.resume}
     </Button>
   );

@@ -15,6 +15,7 @@ import { Warning } from "../ui/Warning";
 import { type Disk, LIVE, sum } from "./inventory";
 import type { PanelProps } from "./Panel";
 import { Action } from "./parts";
+import { resumed } from "./resumed";
 import { t } from "./texts";
 
 /** The rest of the drains of some disks, and their first obstacle. */
@@ -111,9 +112,6 @@ interface MaintenanceProps extends Pick<PanelProps, "open"> {
   /** Returns the state that it is in afterwards. */
   resume: () => Promise<string | undefined>;
 }
-
-const resumed = (name: string) => (state?: string) =>
-  state === "UP" ? t.resumed(name) : state === "PARTLY_DOWN" ? t.resumedPartlyDown(name) : t.resumedDown(name);
 
 /** One button begins and ends the maintenance, so that it keeps the focus. */
 export function Maintenance(props: MaintenanceProps) {
