@@ -2,6 +2,7 @@ import { Button, Group, Stack, Title } from "@mantine/core";
 import { Link } from "react-router";
 import type { Schema } from "../api/admin";
 import { count, exactTime } from "../language/format";
+import { RecordedDenial } from "../people/Denial";
 import { Snippet } from "../ui/Command";
 import { Dialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
@@ -57,6 +58,7 @@ export function RecordDialog({ record, onClose }: { record: AuditRecord; onClose
           ]),
         ]}
       />
+      {record.api === "s3" && <RecordedDenial request={record} />}
       {given([[t.deletedKeys, keys], ...details.filter(([, value]) => isLong(value))]).map(([name, value]) => (
         <Stack key={name} gap={4}>
           <Title order={3}>{name}</Title>

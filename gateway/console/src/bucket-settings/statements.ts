@@ -33,11 +33,22 @@ export function allowsEveryone(statement: Statement): boolean {
   );
 }
 
+/** A listing acts on the bucket, and a condition limits it to folders. */
+function placesOf({ Resource, Condition }: Statement): string[] {
+  const tests = Condition as Record<string, Record<string, OneOrMore<string>> | undefined> | undefined;
+  const folders = all(tests?.StringLike?.["s3:prefix"] ?? tests?.StringEquals?.["s3:prefix"]);
+  return all(Resource)
+    .map(parsePlace)
+    .flatMap((place) =>
+      folders.length && !place.includes("/") ? folders.map((folder) => `${place}/${folder}`) : place,
+    );
+}
+
 export function summary(statement: Statement): string {
   const who = principalsOf(statement).map((name) => (name === "*" ? t.everyone : name));
   const what = all(statement.Action).join(", ") || "NotAction";
   const sentence = (statement.Effect === "Allow" ? t.allows : t.denies)(what, who.join(", ") || "NotPrincipal");
-  const where = all(statement.Resource).map(parsePlace).join(", ") || "NotResource";
+  const where = placesOf(statement).join(", ") || "NotResource";
   return `${sentence}: ${where}${statement.Condition ? ` (${t.withConditions})` : ""}`;
 }
 

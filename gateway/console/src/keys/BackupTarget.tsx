@@ -5,12 +5,12 @@ import { useState } from "react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
 import { checkName } from "../buckets/names";
 import { t as buckets } from "../buckets/texts";
-import { exactSize, parseSize } from "../language/amounts";
+import { exactSize } from "../language/amounts";
 import { duration } from "../language/format";
-import { t as limits } from "../limits/texts";
 import { windowChoices } from "../recovery/times";
 import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
+import { SizeInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { Failure } from "../ui/Failure";
@@ -22,8 +22,9 @@ import { t } from "./texts";
 
 export default function BackupTarget({ onClose }: { onClose: () => void }) {
   const { sender, may } = useSession();
-  const form = useForm({ program: "", bucket: "", account: "", window: "", quota: "", existing: false });
-  const { bucket, window, quota, existing } = form.values;
+  const form = useForm({ program: "", bucket: "", account: "", window: "", existing: false });
+  const { bucket, window, existing } = form.values;
+  const [quota, setQuota] = useState<number>();
   const [ready, setReady] = useState<Schema["ReadyTarget"]>();
   const administers = may("CreateAccount");
   const creates = usePermissions()("s3:CreateBucket");
@@ -32,7 +33,6 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
     useAdmin("get", "/v1/accounts", { params: { query: { limit: 1000 } } }, { enabled: administers }).data?.items ?? [];
   const features = useAdmin("get", "/v1/bucket-options").data;
   const [settled] = useDebouncedValue(bucket, 700);
-  const [settledQuota] = useDebouncedValue(quota, 700);
   const { rules, fault } = checkName(settled, features?.naming);
   const {
     data: options,
@@ -49,8 +49,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
   const program = form.values.program || Object.keys(PROGRAMS).find(possible) || "restic";
   const locks = program === "veeam";
   const hasWindow = !locks || (!!options && options.longestSeconds > 0);
-  const quotaBytes = options?.quota && quota.trim() ? parseSize(quota.trim()) : undefined;
-  const badQuota = quotaBytes !== undefined && !quotaBytes;
+  const quotaBytes = options?.quota ? quota : undefined;
   const body = { bucket, program, account, window: (hasWindow && window) || undefined, quotaBytes, existing };
   if (ready) {
     return (
@@ -74,7 +73,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
       submit={t.setUp}
       onClose={onClose}
       onDone={() => {}}
-      disabled={badQuota || !possible(program)}
+      disabled={!possible(program)}
       onSubmit={() => answer(admin.POST("/v1/backup-targets", { body })).then(setReady)}
       command={shell(
         "coffer admin backup-target",
@@ -82,7 +81,7 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
         ["--for", program],
         account && ["--account", account],
         body.window && ["--window", window],
-        !!quotaBytes && ["--quota", quota.replaceAll(" ", "").replace(",", ".")],
+        !!quotaBytes && ["--quota", exactSize(quotaBytes).replace(" ", "")],
         existing && "--existing",
       )}
     >
@@ -133,12 +132,13 @@ export default function BackupTarget({ onClose }: { onClose: () => void }) {
         />
       )}
       {options?.quota && (
-        <TextInput
+        <SizeInput
           label={t.quota}
           description={t.quotaHint}
           placeholder={options.bounded ? t.usualQuota : t.noLimit}
-          error={badQuota && quota === settledQuota && limits.errors.size}
-          {...form.text("quota")}
+          error={quota === 0 && t.emptyQuota}
+          value={quota}
+          onChange={setQuota}
         />
       )}
     </FormDialog>

@@ -6,6 +6,7 @@ import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
+import { DayInput } from "../ui/timeInputs";
 import { useForm } from "../ui/useForm";
 import type { KeyPair, Target } from "./ClientLines";
 import { NewSecret } from "./NewSecret";
@@ -76,7 +77,7 @@ export default function CreateKey({ account, user, bucket, onCreated, onClose }:
         ]}
         {...form.text("lifetime")}
       />
-      {lifetime === ON_DAY && <TextInput type="date" label={t.day} required {...form.text("day")} />}
+      {lifetime === ON_DAY && <DayInput label={t.day} required {...form.value("day")} />}
     </FormDialog>
   );
 }

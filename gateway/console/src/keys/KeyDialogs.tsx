@@ -1,12 +1,14 @@
 import { NativeSelect, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
+import { useSession } from "../session/useSession";
 import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
 import { RevisedDialog } from "../ui/RevisedDialog";
 import { common } from "../ui/texts";
 import { useForm } from "../ui/useForm";
 import { Facts, Time } from "../ui/values";
+import { Warning } from "../ui/Warning";
 import type { KeyPair } from "./ClientLines";
 import { NewSecret } from "./NewSecret";
 import { lacksBuckets, ReachFields, reachBody, reachOptions } from "./Reach";
@@ -81,6 +83,7 @@ export function KeyPolicy({ of: key, onClose }: Props) {
 }
 
 export function RotateKey({ of: key, onClose }: Props) {
+  const { sender } = useSession();
   const [overlap, setOverlap] = useState("");
   const [pair, setPair] = useState<KeyPair>();
   if (pair)
@@ -103,6 +106,7 @@ export function RotateKey({ of: key, onClose }: Props) {
       }
     >
       <Text>{t.rotateText}</Text>
+      {key.accessKey === sender.accessKey && <Warning>{t.rotatingOwn}</Warning>}
       <NativeSelect
         label={t.oldSecret}
         data-autofocus

@@ -102,6 +102,7 @@ export function KeyTable({ account, user }: KeyOwner) {
           {common.delete}
         </Menu.Item>
       )}
+      {inUse(key) && (mayUpdate || mayDelete) && <Menu.Label maw={260}>{t.keptForSession}</Menu.Label>}
     </>
   ));
   return (

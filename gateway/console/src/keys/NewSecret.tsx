@@ -1,6 +1,7 @@
 import { Alert, Button, Group, Stack, Title } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
 import type { ReactNode } from "react";
+import { useShowingSecret } from "../session/shownSecrets";
 import { Snippet } from "../ui/Command";
 import { Dialog } from "../ui/Dialog";
 import { ClientLines, type KeyPair, type Target } from "./ClientLines";
@@ -25,6 +26,7 @@ export function NewSecret({ pair, bucket, onClose }: { pair: KeyPair; bucket?: T
 }
 
 export function ShownOnce({ title, onClose, children }: { title: string; onClose: () => void; children: ReactNode }) {
+  useShowingSecret();
   return (
     <Dialog title={title} size="lg" onClose={onClose}>
       {/* With the focus on "Close", a second Enter would discard the secret. */}

@@ -1,15 +1,4 @@
-import {
-  Alert,
-  Autocomplete,
-  Button,
-  Group,
-  Select,
-  SimpleGrid,
-  Stack,
-  Text,
-  Textarea,
-  TextInput,
-} from "@mantine/core";
+import { Alert, Autocomplete, Button, Group, Select, SimpleGrid, Stack, Text, Textarea } from "@mantine/core";
 import { CircleCheck, CircleX } from "lucide-react";
 import { useState } from "react";
 import { useSearchParams } from "react-router";
@@ -17,11 +6,13 @@ import { useAdmin } from "../api/admin";
 import { sentence } from "../language/format";
 import { AsCommand, shell } from "../ui/Command";
 import { Loaded } from "../ui/Loaded";
+import { PlaceInput } from "../ui/nameInputs";
 import { Section } from "../ui/Page";
 import { Facts } from "../ui/values";
 import { useAccount } from "./entity";
 import { NamePicker } from "./fields";
 import { PeopleTab } from "./PeopleTab";
+import { PolicyLinks } from "./PolicyLinks";
 import { Hint } from "./parts";
 import { t } from "./texts";
 
@@ -53,21 +44,20 @@ function questionIn(parameters: URLSearchParams) {
   };
 }
 
-/** S3 decides a listing on the bucket, with the folder as a condition. People write both as one path. */
+const CONDITION = /^\s*([^=]*[^=\s])\s*=(.*)$/;
+
 function requestFor(account: string, { kind, name, action, resource, context }: Question) {
   const pairs = context.split("\n").flatMap((line) => {
-    const [, key, value = ""] = /^\s*([^=]*[^=\s])\s*=(.*)$/.exec(line) ?? [];
+    const [, key, value = ""] = CONDITION.exec(line) ?? [];
     return key ? [[key, value.trim()] as const] : [];
   });
-  const listing = /^(s3:)?ListBucket(Versions)?$/i.test(action.trim());
-  const [, bucket, folder] = (listing && /^([^/]+)\/(.*)$/.exec(resource.replace(/^(s3:)?\/+/, ""))) || [];
   return {
     account,
     user: kind === "user" ? name : undefined,
     role: kind === "role" ? name : undefined,
     action,
-    resource: bucket ?? resource,
-    context: Object.fromEntries(folder === undefined ? pairs : [["s3:prefix", folder] as const, ...pairs]),
+    resource,
+    context: Object.fromEntries(pairs),
   };
 }
 
@@ -114,6 +104,7 @@ function QuestionForm({
   const set = (change: Partial<Question>) => setQuestion({ ...question, ...change });
   const { kind } = question;
   const body = requestFor(account, question);
+  const unread = question.context.split("\n").find((line) => line.trim() && !CONDITION.test(line));
   const command = shell(
     "coffer admin explain",
     [body.action, body.resource, "--account", account],
@@ -124,7 +115,8 @@ function QuestionForm({
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        onAsk(question);
+        // The logs write the resource of ListBuckets as a slash, which leaves no place.
+        onAsk({ ...question, resource: question.resource || "*" });
       }}
     >
       <Stack>
@@ -148,19 +140,20 @@ function QuestionForm({
         </Group>
         <Autocomplete
           label={t.action}
+          description={t.actionForms}
           required
           data={COMMON_ACTIONS}
           filter={COMMON_ACTIONS.includes(question.action) ? ({ options }) => options : undefined}
           value={question.action}
           onChange={(action) => set({ action })}
         />
-        <TextInput
+        <PlaceInput
           label={t.resource}
           description={t.resourceForms}
           placeholder="photos/2026/lisbon.jpg"
           required
           value={question.resource}
-          onChange={(event) => set({ resource: event.target.value })}
+          onChange={(resource) => set({ resource })}
         />
         <Textarea
           label={t.conditions}
@@ -168,6 +161,7 @@ function QuestionForm({
           placeholder="aws:SourceIp=192.0.2.7"
           rows={2}
           spellCheck={false}
+          ref={(input) => input?.setCustomValidity(unread ? t.notCondition(unread) : "")}
           value={question.context}
           onChange={(event) => set({ context: event.target.value })}
         />
@@ -183,7 +177,7 @@ function QuestionForm({
 function Answer({ body }: { body: ReturnType<typeof requestFor> }) {
   return (
     <Loaded query={useAdmin("post", "/v1/explain", { body }, { gcTime: 0 })}>
-      {({ decision, why, principal, action, resource, note }) => (
+      {({ decision, why, principal, action, resource, note, policies }) => (
         <>
           <Alert
             color={decision === "ALLOWED" ? "green" : "red"}
@@ -194,6 +188,7 @@ function Answer({ body }: { body: ReturnType<typeof requestFor> }) {
               {sentence(why)}
             </Text>
           </Alert>
+          <PolicyLinks policies={policies} />
           <Facts
             facts={[
               [t.sender, principal],

@@ -21,10 +21,11 @@ import { EntityList } from "./EntityList";
 import { EntityPage } from "./EntityPage";
 import { about, type Entity, KINDS, listOf, pageOf, ROUTES, useAccount, useEntity } from "./entity";
 import { DescriptionField, NameField, NamesPicker } from "./fields";
-import { Copyable, createdColumn, Enabled, namesColumn, type Open, SectionButton, stateColumn } from "./parts";
+import { OwnAccessWarning, useRemoval } from "./ownAccess";
+import { Copyable, createdColumn, Enabled, Hint, namesColumn, type Open, SectionButton, stateColumn } from "./parts";
 import { Permissions } from "./policies/Permissions";
 import { t } from "./texts";
-import { apply, useChanges } from "./useChanges";
+import { useChanges } from "./useChanges";
 
 export function Groups() {
   const account = useAccount();
@@ -52,11 +53,8 @@ function CreateGroup({ account, onClose }: { account: string; onClose: () => voi
   const { name, description, users, policies } = values;
   const group = { kind: "group", account, name: name.trim() } as const;
   const creation = create(group, description);
-  const { form, isDone } = useChanges([
-    creation,
-    ...policies.map((policy) => attach(group, policy)),
-    ...users.map((user) => join(account, group.name, user)),
-  ]);
+  const joins = users.map((user) => join(account, group.name, user));
+  const { form, isDone } = useChanges([creation, ...policies.map((policy) => attach(group, policy)), ...joins]);
   return (
     <FormDialog
       title={t.group.create}
@@ -69,6 +67,8 @@ function CreateGroup({ account, onClose }: { account: string; onClose: () => voi
       <DescriptionField {...value("description")} disabled={isDone(creation)} />
       {may("AttachGroupPolicy") && <NamesPicker kind="policy" account={account} {...value("policies")} />}
       {may("AddUserToGroup") && <NamesPicker kind="user" account={account} {...value("users")} />}
+      <OwnAccessWarning changes={joins} />
+      {isDone(creation) && <Hint>{t.partlyDone}</Hint>}
     </FormDialog>
   );
 }
@@ -113,6 +113,7 @@ export function GroupPage() {
 
 function Members({ group, open }: { group: Entity<"group">; open: Open }) {
   const { may } = useSession();
+  const remove = useRemoval(open);
   const { account, name } = group;
   const rows = usePages(["members", account, name], (after) =>
     answer(admin.GET(`${ROUTES.group}/members`, { params: { ...about(group).params, query: { after, limit: 200 } } })),
@@ -130,7 +131,14 @@ function Members({ group, open }: { group: Entity<"group">; open: Open }) {
     (user) => user.name,
     (user) => (
       <Menu.Item
-        onClick={() => apply(leave(account, name, user.name), t.left(user.name, name), join(account, name, user.name))}
+        onClick={() =>
+          remove(
+            leave(account, name, user.name),
+            t.removeTitle(user.name, name),
+            t.left(user.name, name),
+            join(account, name, user.name),
+          )
+        }
       >
         {t.removeFromGroup}
       </Menu.Item>

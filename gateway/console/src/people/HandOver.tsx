@@ -8,6 +8,7 @@ import { exactSize } from "../language/amounts";
 import { bytes } from "../language/format";
 import { type Holder, useLimits } from "../limits/family";
 import { QUOTA } from "../limits/quota";
+import { useShowingSecret } from "../session/shownSecrets";
 import { useSession } from "../session/useSession";
 import { CopyIcon } from "../ui/Command";
 import { Dialog, FormDialog, type FormProps } from "../ui/Dialog";
@@ -50,6 +51,7 @@ export function HandOver({ login, next, ...form }: Omit<FormProps, "submit"> & {
 }
 
 function Sheet({ user, holder, password, temporary, onClose }: Login & { onClose: () => void }) {
+  useShowingSecret();
   const { s3Address } = useSession();
   const title = t.accessTo(useBranding().name);
   const quota = useLimits({ family: QUOTA, holder }).data?.bytes;

@@ -70,6 +70,7 @@ function CreateRole({ account, onClose }: { account: string; onClose: () => void
       {may("AttachRolePolicy") && <NamesPicker kind="policy" account={account} {...value("policies")} />}
       <PolicyEditor trust value={trust} onChange={created ? undefined : setEdited} />
       {edited === undefined && <Hint>{t.trustAtFirst}</Hint>}
+      {created && <Hint>{t.partlyDone}</Hint>}
     </FormDialog>
   );
 }

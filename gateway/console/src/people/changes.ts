@@ -38,6 +38,7 @@ export const createPolicy = (policy: Entity<"policy">, description: string, docu
 
 /** A user is deleted together with its keys. */
 export const remove = (entity: Entity): Change => ({
+  affects: entity,
   command: command(entity, "delete", entity.kind === "user" ? "--force" : ""),
   run: () =>
     entity.kind === "user"
@@ -56,6 +57,7 @@ export const setPassword = (user: User, password: string, temporary = false): Ch
 });
 
 export const removePassword = (user: User): Change => ({
+  affects: user,
   command: command(user, "password", "--remove"),
   run: () => admin.DELETE(`${ROUTES.user}/password`, about(user)),
 });
@@ -71,6 +73,7 @@ export const removeSshKey = ({ account, name }: User, id: string): Change => ({
 });
 
 export const setOperator = (user: User, role: OperatorRole): Change => ({
+  affects: user,
   command: command(user, "operator", role.toLowerCase().replace("_", "-")),
   run: (headers) => admin.PUT(`${ROUTES.user}/operator`, { ...about(user), headers, body: { role } }),
 });
@@ -81,38 +84,45 @@ export const revokeSessions = (holder: Entity<"user" | "role">): Change => ({
 });
 
 export const join = (account: string, group: string, user: string): Change => ({
+  affects: { kind: "user", account, name: user },
   command: shell("coffer admin group add", group, user, "--account", account),
   run: () => admin.PUT(`${ROUTES.group}/members/{user}`, { params: { path: { account, group, user } } }),
   revert: () => leave(account, group, user).run(),
 });
 
 export const leave = (account: string, group: string, user: string): Change => ({
+  affects: { kind: "user", account, name: user },
   command: shell("coffer admin group remove", group, user, "--account", account),
   run: () => admin.DELETE(`${ROUTES.group}/members/{user}`, { params: { path: { account, group, user } } }),
 });
 
 export const setTrustPolicy = (role: Entity<"role">, trustPolicy: string): Change => ({
+  affects: role,
   command: piped(trustPolicy, command(role, "trust", "-")),
   run: (headers) => admin.PUT(`${ROUTES.role}/trust-policy`, { ...about(role), headers, body: { trustPolicy } }),
 });
 
 export const updatePolicy = (policy: Entity<"policy">, document: string): Change => ({
+  affects: policy,
   command: piped(document, command(policy, "update", "-")),
   run: (headers) => admin.PUT(ROUTES.policy, { ...about(policy), headers, body: { document } }),
 });
 
 export const attach = (holder: Holder, policy: string): Change => ({
+  affects: holder,
   command: policyCommand(holder, "attach", policy),
   run: () => admin.PUT(`${ROUTES[holder.kind]}/policies/{policy}`, about(holder, policy)),
   revert: () => detach(holder, policy).run(),
 });
 
 export const detach = (holder: Holder, policy: string): Change => ({
+  affects: holder,
   command: policyCommand(holder, "detach", policy),
   run: () => admin.DELETE(`${ROUTES[holder.kind]}/policies/{policy}`, about(holder, policy)),
 });
 
 export const putInline = (holder: Holder, policy: string, document: string): Change => ({
+  affects: holder,
   command: piped(document, policyCommand(holder, "put-inline", policy, "-")),
   run: (headers) =>
     admin.PUT(`${ROUTES[holder.kind]}/inline-policies/{policy}`, {
@@ -123,6 +133,7 @@ export const putInline = (holder: Holder, policy: string, document: string): Cha
 });
 
 export const deleteInline = (holder: Holder, policy: string): Change => ({
+  affects: holder,
   command: policyCommand(holder, "delete-inline", policy),
   run: (headers) =>
     admin.DELETE(`${ROUTES[holder.kind]}/inline-policies/{policy}`, { ...about(holder, policy), headers }),
@@ -130,6 +141,7 @@ export const deleteInline = (holder: Holder, policy: string): Change => ({
 
 /** The empty name removes the boundary. */
 export const setBoundary = (holder: Entity<"user" | "role">, policy: string): Change => ({
+  affects: holder,
   command: policyCommand(holder, policy ? "set-boundary" : "remove-boundary", policy),
   run: (headers) =>
     policy

@@ -8,6 +8,7 @@ import { common } from "../ui/texts";
 import { remove, revokeSessions } from "./changes";
 import { type Entity, isSelf, KINDS, type Kind } from "./entity";
 import { NamesPicker, PasswordField } from "./fields";
+import { OwnAccessWarning } from "./ownAccess";
 import type { Open } from "./parts";
 import { t } from "./texts";
 import { type Change, submitting, useChanges } from "./useChanges";
@@ -47,6 +48,7 @@ export function ConfirmItem({ open, label, title, text, change, done, confirmWit
       }}
     >
       <Text size="sm">{text}</Text>
+      <OwnAccessWarning changes={[change]} />
     </FormDialog>
   );
   return (
@@ -97,10 +99,12 @@ interface AddProps {
 /** Makes the same change for each of the chosen users, groups or policies. */
 export function AddDialog({ title, kind, account, change, onClose }: AddProps) {
   const [names, setNames] = useState<string[]>([]);
-  const { form } = useChanges(names.map(change));
+  const changes = names.map(change);
+  const { form } = useChanges(changes);
   return (
     <FormDialog title={title} submit={t.add} disabled={names.length === 0} onClose={onClose} {...form}>
       <NamesPicker kind={kind} account={account} value={names} onChange={setNames} data-autofocus />
+      <OwnAccessWarning changes={changes} />
     </FormDialog>
   );
 }

@@ -1,3 +1,4 @@
+import type { Schema } from "../api/admin";
 import { useSession } from "../session/useSession";
 import { address, useParameter } from "../ui/useParameter";
 
@@ -40,8 +41,10 @@ export const accountPage = (account: string) => address("/people/account", { acc
 export const bucketLimitsPage = (bucket: string) => address("/quotas", { bucket });
 export const tenantPage = (name: string) => address("/tenants/tenant", { name });
 
-export const isSelf = ({ kind, account, name }: Entity, sender: { account: string; user: string }) =>
-  kind === "user" && account === sender.account && name === sender.user;
+export const isSelf = ({ kind, account, name }: Entity, sender: Schema["Sender"]) =>
+  kind === "user" &&
+  [sender.account, sender.accountId].includes(account) &&
+  name.toLowerCase() === sender.user.toLowerCase();
 
 /** The account that the address names, or else the person's own. */
 export function useAccount(): string {

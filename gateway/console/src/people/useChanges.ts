@@ -1,12 +1,15 @@
 import { useState } from "react";
 import { type Condition, NONE, undoing } from "../api/revisions";
 import { act } from "../ui/notices";
+import type { Entity } from "./entity";
 
 /** One call of the admin API, with the command that makes the same call. */
 export interface Change {
   command: string;
   /** Only a call that replaces something takes a condition. */
   run: (condition?: Condition) => Promise<unknown>;
+  /** The user, group, role or policy whose access it can take away. An account's root is the user without a name. */
+  affects?: Entity;
   /** Takes the change back, if a form has made it and no longer shows it. */
   revert?: () => Promise<unknown>;
 }

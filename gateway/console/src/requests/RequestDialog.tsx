@@ -5,6 +5,7 @@ import { CheckAccess } from "../audit/CheckAccess";
 import { given } from "../audit/RecordDialog";
 import { t as audit } from "../audit/texts";
 import { bytes, decimal, exactTime, percent } from "../language/format";
+import { RecordedDenial } from "../people/Denial";
 import { Dialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
 import { address } from "../ui/useParameter";
@@ -71,6 +72,7 @@ export function RequestDialog({ request, onClose }: { request: Request; onClose:
           ]),
         ]}
       />
+      <RecordedDenial request={request} />
       {isRefused(request) && (
         <Group gap="xs">
           <CheckAccess of={request} />

@@ -12,7 +12,7 @@ import { useSession } from "./useSession";
 
 const ABOVE_DIALOGS = 1000;
 
-/** Asks for a sign-in over the page. It can be put aside, because the page may show the new secret that is needed for it. */
+/** Asks for a sign-in over the page. It can be put aside, so that the page can still be read. */
 export default function SignInAgain() {
   const { holder, sender } = useSession();
   const [shown, setShown] = useState(true);

@@ -8,6 +8,7 @@ import { isRefusal } from "../api/http";
 import { t } from "../shell/texts";
 import { useNewsOfOtherTabs } from "./lastSession";
 import { sessionQuery } from "./sessionQuery";
+import { useIsSecretShown } from "./shownSecrets";
 import { SessionContext, useSession } from "./useSession";
 
 const SignInPage = lazy(() => import("./SignInPage"));
@@ -58,6 +59,7 @@ const reload = () => location.reload();
 function Renewal() {
   const { renewEveryMillis } = useSession();
   const expired = useSessionExpired();
+  const secretShown = useIsSecretShown();
   useNewsOfOtherTabs("signed-out", reload);
   useEffect(() => {
     if (expired) return;
@@ -67,5 +69,5 @@ function Renewal() {
     const timer = setInterval(renew, renewEveryMillis);
     return () => clearInterval(timer);
   }, [expired, renewEveryMillis]);
-  return <Suspense>{expired && <SignInAgain />}</Suspense>;
+  return <Suspense>{expired && !secretShown && <SignInAgain />}</Suspense>;
 }

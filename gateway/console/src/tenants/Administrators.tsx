@@ -92,6 +92,7 @@ function CreateAdministrator({ tenant, onClose }: { tenant: string; onClose: () 
         disabled={isDone(administrator.creation)}
       />
       {administrator.fields(isDone)}
+      {isDone(administrator.creation) && <Hint>{people.partlyDone}</Hint>}
     </HandOver>
   );
 }

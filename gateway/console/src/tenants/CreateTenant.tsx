@@ -1,7 +1,7 @@
 import { Checkbox, Divider, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { admin } from "../api/admin";
-import { exactSize, parseSize } from "../language/amounts";
+import { exactSize } from "../language/amounts";
 import { t as limits } from "../limits/texts";
 import { createAccount } from "../people/accounts/changes";
 import { tenantPage } from "../people/entity";
@@ -10,6 +10,7 @@ import { HandOver } from "../people/HandOver";
 import { Hint } from "../people/parts";
 import { t as people } from "../people/texts";
 import { useChanges } from "../people/useChanges";
+import { SizeInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { useForm } from "../ui/useForm";
 import { t } from "./texts";
@@ -17,8 +18,9 @@ import { useAdministrator } from "./useAdministrator";
 
 /** Creates a tenant that is ready to be handed over. */
 export function CreateTenant({ onClose }: { onClose: () => void }) {
-  const { values, value, text, flag } = useForm({ typed: "", description: "", size: "", handOver: true });
-  const { typed, description, size, handOver } = values;
+  const { values, value, flag } = useForm({ typed: "", description: "", handOver: true });
+  const { typed, description, handOver } = values;
+  const [bytes, setBytes] = useState<number>();
   const [ownAccountName, setAccountName] = useState<string>();
   const name = typed.trim();
   const account = (ownAccountName ?? name).trim();
@@ -28,7 +30,6 @@ export function CreateTenant({ onClose }: { onClose: () => void }) {
     run: () => admin.POST("/v1/tenants", { body: { name, description } }),
   };
   const firstAccount = createAccount(account, "", name);
-  const bytes = size.trim() ? parseSize(size.trim()) : undefined;
   const quota = {
     command: shell("coffer admin quota set --tenant", name, "--bytes", exactSize(bytes || 0).replace(" ", "")),
     run: () => admin.PATCH("/v1/tenants/{tenant}/quota", { params: { path: { tenant: name } }, body: { bytes } }),
@@ -40,12 +41,12 @@ export function CreateTenant({ onClose }: { onClose: () => void }) {
     <HandOver title={t.create} login={login} next={tenantPage(name)} onClose={onClose} {...form}>
       <NameField {...value("typed")} disabled={isDone(creation)} />
       <DescriptionField {...value("description")} disabled={isDone(creation)} />
-      <TextInput
+      <SizeInput
         label={limits.quota.one}
         description={t.quotaHint}
-        {...text("size")}
+        value={bytes}
+        onChange={setBytes}
         disabled={isDone(quota)}
-        ref={(input) => input?.setCustomValidity(Number.isNaN(bytes) ? limits.errors.size : "")}
       />
       <Divider />
       <Checkbox label={t.handOver} {...flag("handOver")} disabled={isDone(firstAccount)} />

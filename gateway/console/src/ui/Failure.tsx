@@ -1,12 +1,12 @@
 import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { CircleAlert } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
-import { useAdmin } from "../api/admin";
 import { BrokenResponse, isRefusal, type Permission } from "../api/http";
 import { sentence } from "../language/format";
 import { Prose } from "./Prose";
 import { common } from "./texts";
 
+const Denial = lazy(() => import("../people/Denial"));
 const Waiting = lazy(() => import("../security/Waiting"));
 
 /** The headings of the common refusals, by their codes. The first match counts. */
@@ -106,11 +106,9 @@ export function Withheld({ permission }: { permission: Permission | undefined })
 }
 
 function Explanation({ permission }: { permission: Permission }) {
-  const { data, error } = useAdmin("post", "/v1/explain", { body: permission });
-  const why = data?.decision === "ALLOWED" ? common.allowedByPolicies : data?.why;
   return (
-    <Text size="sm" fw={500}>
-      {error ? causeOf(error) : why ? sentence(why) : common.loading}
-    </Text>
+    <Suspense fallback={<Text size="sm">{common.loading}</Text>}>
+      <Denial permission={permission} />
+    </Suspense>
   );
 }

@@ -124,4 +124,9 @@ export const de: typeof en = {
   usualQuota: "Vier Fünftel des freien Platzes",
   longestLock: "Längste Sperre",
   quotaHint: "Eine Größe wie 500 GiB oder 2 TB. Gelöschte Backups zählen, solange sie aufbewahrt werden.",
+  rotatingOwn:
+    "Sie sind mit diesem Schlüssel angemeldet, daher endet Ihre Sitzung mit dem alten Geheimnis. Kopieren Sie das neue, und melden Sie sich damit wieder an.",
+  keptForSession:
+    "Sie sind mit diesem Schlüssel angemeldet. Melden Sie sich anders an, um ihn einzuschränken, zu deaktivieren oder zu löschen.",
+  emptyQuota: "Ein Kontingent von 0 würde jedes Backup ablehnen. Geben Sie ein größeres an oder keines.",
 };

@@ -119,4 +119,8 @@ export const en = {
   usualQuota: "Four fifths of the free space",
   longestLock: "Longest lock",
   quotaHint: "A size such as 500 GiB or 2 TB. Deleted backups count while they are kept.",
+  rotatingOwn:
+    "You are signed in with this key, so your session ends with the old secret. Copy the new secret, and sign in again with it.",
+  keptForSession: "You are signed in with this key. To limit, deactivate or delete it, sign in another way.",
+  emptyQuota: "A quota of 0 would refuse every backup. Enter a larger one, or none.",
 };

@@ -103,6 +103,7 @@ export function CreateAccount({ tenant, onClose }: { tenant?: string; onClose: (
       <TextInput label={t.email} {...text("email")} disabled={disabled} />
       {!tenant && may("MoveAccount") && <TenantPicker {...value("chosen")} disabled={disabled} />}
       <PasswordField label={t.rootPassword} {...value("password")} />
+      {disabled && <Hint>{t.partlyDone}</Hint>}
     </FormDialog>
   );
 }

@@ -32,6 +32,7 @@ export const setRootPassword = (account: string, password: string): Change => ({
 });
 
 export const removeRootPassword = (account: string): Change => ({
+  affects: { kind: "user", account, name: "" },
   command: shell("coffer admin account password", account, "--remove"),
   run: () => admin.DELETE(`${ACCOUNT}/password`, inAccount(account)),
 });

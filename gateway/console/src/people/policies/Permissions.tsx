@@ -5,21 +5,23 @@ import { NONE, type Revised, replacing } from "../../api/revisions";
 import { useSession } from "../../session/useSession";
 import { textColumn } from "../../ui/columns";
 import { DataTable } from "../../ui/DataTable";
-import { Dialog, FormDialog } from "../../ui/Dialog";
+import { Dialog, FormDialog, useRequestedAction } from "../../ui/Dialog";
 import { JsonEditor } from "../../ui/JsonEditor";
-import { act, showDone, showFailure } from "../../ui/notices";
+import { showFailure } from "../../ui/notices";
 import { Section } from "../../ui/Page";
 import { RevisedDialog } from "../../ui/RevisedDialog";
 import { menuColumn } from "../../ui/RowMenu";
 import { common } from "../../ui/texts";
+import { useParameter } from "../../ui/useParameter";
 import { Name } from "../../ui/values";
 import { attach, deleteInline, detach, putInline, setBoundary } from "../changes";
 import { AddDialog } from "../dialogs";
 import { about, type Entity, type Holder, KINDS, pageOf, ROUTES } from "../entity";
 import { NameField, NamePicker } from "../fields";
+import { OwnAccessWarning, useRemoval } from "../ownAccess";
 import { Hint, known, NameLink, type Open, SectionButton } from "../parts";
 import { t } from "../texts";
-import { apply, restoring, submitting } from "../useChanges";
+import { type Change, restoring, submitting } from "../useChanges";
 import { PolicyComposer } from "./PolicyComposer";
 import { EditDocument } from "./PolicyEditor";
 import { pretty } from "./templates";
@@ -82,6 +84,13 @@ export function Permissions({ holder, shown, open }: Props) {
         ),
       );
     }, showFailure);
+  const [requested] = useParameter("policy");
+  useRequestedAction("inline", () => void openInline(requested));
+  const remove = useRemoval(open);
+  const takeAway = (row: Row) => {
+    const [change, undo] = removalOf(holder, row);
+    return remove(change, t.removeTitle(row.name, holder.name), t.takenAway(row.name, holder.name), undo);
+  };
   const groupPage = ({ group }: Row) => group && pageOf({ kind: "group", account, name: group });
   const nameCell = ({ name, use, group }: Row) =>
     (use === "inline" ? group || !may(`Get${noun}Policy`) : !may("GetPolicy")) ? (
@@ -95,7 +104,7 @@ export function Permissions({ holder, shown, open }: Props) {
     );
   const menu = menuColumn<Row>(
     (row) => row.name,
-    (row) => <Menu.Item onClick={() => takeAway(holder, row)}>{common.remove}</Menu.Item>,
+    (row) => <Menu.Item onClick={() => takeAway(row)}>{common.remove}</Menu.Item>,
   );
   const removal = ({ use }: Row): RouteName =>
     use === "boundary" && noun !== "Group"
@@ -139,17 +148,21 @@ export function Permissions({ holder, shown, open }: Props) {
   );
 }
 
-function takeAway(holder: Holder, { name, use }: Row) {
-  const done = t.takenAway(name, holder.name);
-  if (use === "attached") return apply(detach(holder, name), done, attach(holder, name));
+/** The change that takes a policy from its holder, and the one that gives it back. */
+function removalOf(holder: Holder, { name, use }: Row): [Change, Change] {
+  if (use === "attached") return [detach(holder, name), attach(holder, name)];
   if (use === "boundary" && canHaveBoundary(holder)) {
-    return apply(setBoundary(holder, ""), done, restoring(setBoundary(holder, name)));
+    return [setBoundary(holder, ""), restoring(setBoundary(holder, name))];
   }
-  return act(async () => {
+  let removed = "";
+  const deletion = deleteInline(holder, name);
+  const run = async () => {
     const { document, revision } = await inlineDocument(holder, name);
-    await replacing(revision, deleteInline(holder, name).run);
-    showDone(done, restoring(putInline(holder, name, JSON.stringify(document))).run);
-  });
+    removed = JSON.stringify(document);
+    return replacing(revision, deletion.run);
+  };
+  const undo = { command: "", run: () => restoring(putInline(holder, name, removed)).run() };
+  return [{ ...deletion, run }, undo];
 }
 
 function AddInline({ holder, onClose }: { holder: Holder; onClose: () => void }) {
@@ -170,7 +183,7 @@ function AddInline({ holder, onClose }: { holder: Holder; onClose: () => void })
       onSubmit={run}
     >
       <NameField value={name} onChange={setName} />
-
+      <OwnAccessWarning changes={[putInline(holder, name, document)]} />
       <PolicyComposer account={holder.account} value={document} onChange={setDocument} />
     </RevisedDialog>
   );
@@ -188,6 +201,7 @@ function SetBoundary({ holder, onClose }: { holder: Entity<"user" | "role">; onC
     >
       <Hint>{t.boundaryPurpose}</Hint>
       <NamePicker kind="policy" account={holder.account} required value={policy} onChange={setPolicy} />
+      <OwnAccessWarning changes={[setBoundary(holder, policy)]} />
     </FormDialog>
   );
 }

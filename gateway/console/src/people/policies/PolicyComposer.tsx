@@ -1,4 +1,4 @@
-import { Autocomplete, Group, Select, TextInput } from "@mantine/core";
+import { Autocomplete, Group, Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
@@ -6,6 +6,7 @@ import { admin, answer } from "../../api/admin";
 import { s3Xml } from "../../api/s3";
 import { child, children, text } from "../../api/xml";
 import { useSession } from "../../session/useSession";
+import { KeyInput } from "../../ui/nameInputs";
 import type { FieldProps } from "../fields";
 import { t } from "../texts";
 import { PolicyEditor } from "./PolicyEditor";
@@ -42,7 +43,7 @@ export function PolicyComposer({ account, value, onChange, disabled }: FieldProp
           <Autocomplete label={t.bucket} required data={buckets} value={bucket} onChange={setBucket} {...shared} />
         )}
         {template && needsFolder(template) && (
-          <TextInput label={t.folder} required value={folder} onChange={(e) => setFolder(e.target.value)} {...shared} />
+          <KeyInput bucket={bucket.trim()} label={t.folder} required value={folder} onChange={setFolder} {...shared} />
         )}
       </Group>
       <PolicyEditor value={value} onChange={disabled ? undefined : edit} />

@@ -8,6 +8,7 @@ import { JsonEditor } from "../../ui/JsonEditor";
 import { RevisedDialog } from "../../ui/RevisedDialog";
 import { common } from "../../ui/texts";
 import { State } from "../../ui/values";
+import { OwnAccessWarning } from "../ownAccess";
 import { t } from "../texts";
 import type { Change } from "../useChanges";
 import { pretty } from "./templates";
@@ -36,9 +37,13 @@ export function PolicyEditor({ trust = false, value, onChange }: Props) {
       <Group gap="xs" mih={22} role="status">
         {data && value.trim() && (
           <>
-            <State tone={data.valid ? "good" : "bad"}>{data.valid ? t.valid : t.invalid}</State>
+            {data.hints.length > 0 ? (
+              <State tone="warning">{t.unknownActions}</State>
+            ) : (
+              <State tone={data.valid ? "good" : "bad"}>{data.valid ? t.valid : t.invalid}</State>
+            )}
             <Text size="sm" flex="1 1 200px">
-              {data.fault}
+              {data.fault || data.hints.join(" ")}
             </Text>
           </>
         )}
@@ -61,19 +66,20 @@ interface EditProps {
 /** Replaces the document of a managed, inline or trust policy.  */
 export function EditDocument({ name, trust, stored, read, change, onClose }: EditProps) {
   const [document, setDocument] = useState(() => pretty(stored.document));
-  const { command, run } = change(document);
+  const saving = change(document);
   return (
     <RevisedDialog
       title={t.editTitle(name)}
       size="xl"
       submit={common.save}
       onClose={onClose}
-      command={command}
+      command={saving.command}
       revision={stored.revision}
       read={read}
       mine={document}
-      onSubmit={run}
+      onSubmit={saving.run}
     >
+      <OwnAccessWarning changes={[saving]} />
       <PolicyEditor trust={trust} value={document} onChange={setDocument} />
     </RevisedDialog>
   );

@@ -74,7 +74,7 @@ export const de: typeof en = {
     "Das Passwort gilt nicht mehr, und die damit begonnenen Sitzungen enden. Schlüssel funktionieren weiter.",
   passwordOf: (name) => `Passwort von ${name}`,
   passwordEffect: (account, user) =>
-    `Die Anmeldung erfolgt mit dem Konto ${account} und dem Benutzernamen ${user}. Die laufenden Sitzungen des Benutzers enden.`,
+    `Die Anmeldung erfolgt mit dem Konto ${account} und dem Benutzernamen ${user}. Ersetzt dies ein Passwort, enden die Sitzungen des Benutzers.`,
   passwordSet: (name) => `${name} hat ein neues Passwort.`,
   passwordRemoved: (name) => `${name} hat jetzt kein Passwort mehr.`,
   revokeSessions: "Sitzungen widerrufen",
@@ -240,4 +240,25 @@ export const de: typeof en = {
     BucketOwnerPreferred: "ACLs sind an, und wer hochlädt, kann Dateien dem Eigentümer des Buckets überlassen",
     ObjectWriter: "ACLs sind an, und eine Datei gehört dem Konto, das sie hochlädt",
   },
+  actionForms: "Eine Aktion einer Richtlinie oder eine Operation von S3 wie HeadObject.",
+  notCondition: (line) => `Schreiben Sie „${line}“ als KEY=VALUE.`,
+  unknownActions: "Unbekannte Aktionen",
+  open: {
+    managed: (policy) => `Richtlinie ${policy} öffnen`,
+    inline: (policy, holder) => `Richtlinie ${policy} von ${holder} öffnen`,
+    bucket: (bucket) => `Richtlinie des Buckets ${bucket} öffnen`,
+    keys: (holder) => `Schlüssel von ${holder} öffnen`,
+    all: (holder) => `Berechtigungen von ${holder} öffnen`,
+  },
+  presentDecision: "Mit den jetzigen Richtlinien",
+  allowedNow:
+    "Die geprüften Richtlinien erlauben diese Anfrage. Sie wurden geändert, oder etwas anderes hat sie abgelehnt.",
+  removeTitle: (part, holder) => `${part} von ${holder} entfernen?`,
+  ownAccess: "Dies ändert Ihren eigenen Zugang",
+  mayLockOut: "Sie können sich aussperren und das womöglich nicht rückgängig machen.",
+  onlyAdministrator: (tenant) =>
+    `${tenant} hat keinen weiteren Administrator. Für einen neuen Zugang brauchen Sie dann womöglich einen Betreiber des Clusters.`,
+  onlyOperator:
+    "Kein anderer Benutzer hat alle Rechte eines Betreibers. Für einen neuen Zugang brauchen Sie dann womöglich einen Schlüssel des Root-Kontos.",
+  notYourself: "Sie können sich nicht selbst deaktivieren oder löschen, weil Sie sich damit aussperren würden.",
 };

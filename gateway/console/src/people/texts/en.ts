@@ -69,7 +69,7 @@ export const en = {
   removePasswordText: "The password stops working, and the sessions that began with it end. Keys keep working.",
   passwordOf: (name: string) => `Password of ${name}`,
   passwordEffect: (account: string, user: string) =>
-    `Sign in with the account ${account} and the user name ${user}. The user's current sessions end.`,
+    `Sign in with the account ${account} and the user name ${user}. If this replaces a password, the user's sessions end.`,
   passwordSet: (name: string) => `${name} has a new password.`,
   passwordRemoved: (name: string) => `${name} has no password now.`,
   revokeSessions: "Revoke sessions",
@@ -233,4 +233,23 @@ export const en = {
     BucketOwnerPreferred: "ACLs are on, and uploaders can give files to the bucket's owner",
     ObjectWriter: "ACLs are on, and a file belongs to the account that uploads it",
   },
+  actionForms: "An action of a policy, or an operation of S3 such as HeadObject.",
+  notCondition: (line: string) => `Write “${line}” as KEY=VALUE.`,
+  unknownActions: "Unknown actions",
+  open: {
+    managed: (policy: string) => `Open the policy ${policy}`,
+    inline: (policy: string, holder: string) => `Open the policy ${policy} of ${holder}`,
+    bucket: (bucket: string) => `Open the policy of the bucket ${bucket}`,
+    keys: (holder: string) => `Open the keys of ${holder}`,
+    all: (holder: string) => `Open the permissions of ${holder}`,
+  },
+  presentDecision: "With the present policies",
+  allowedNow: "The policies that were checked allow this request. They have changed, or something else refused it.",
+  removeTitle: (part: string, holder: string) => `Remove ${part} from ${holder}?`,
+  ownAccess: "This changes your own access",
+  mayLockOut: "You can lock yourself out, and may be unable to undo it.",
+  onlyAdministrator: (tenant: string) =>
+    `${tenant} has no other administrator, so you may need an operator of the cluster to get back in.`,
+  onlyOperator: "No other user is a full operator, so you may need a key of the root account to get back in.",
+  notYourself: "You cannot disable or delete yourself, because that would lock you out.",
 };

@@ -68,7 +68,7 @@ export const ko: typeof en = {
   removePasswordText: "비밀번호를 더 이상 쓸 수 없고, 이 비밀번호로 시작한 세션이 종료됩니다. 키는 계속 작동합니다.",
   passwordOf: (name) => `${name}의 비밀번호`,
   passwordEffect: (account, user) =>
-    `계정 ${account}, 사용자 이름 ${user}(으)로 로그인합니다. 사용자의 현재 세션은 종료됩니다.`,
+    `계정 ${account}, 사용자 이름 ${user}(으)로 로그인합니다. 기존 비밀번호를 바꾸는 경우 사용자의 세션이 종료됩니다.`,
   passwordSet: (name) => `${name}의 비밀번호를 설정했습니다.`,
   passwordRemoved: (name) => `${name}의 비밀번호를 제거했습니다.`,
   revokeSessions: "세션 해지",
@@ -225,4 +225,23 @@ export const ko: typeof en = {
     BucketOwnerPreferred: "ACL 켬, 업로더가 파일을 버킷 소유자에게 넘길 수 있음",
     ObjectWriter: "ACL 켬, 업로드한 계정이 파일을 소유",
   },
+  actionForms: "정책의 작업 또는 HeadObject와 같은 S3 API 작업입니다.",
+  notCondition: (line) => `“${line}”을(를) KEY=VALUE 형식으로 입력하세요.`,
+  unknownActions: "알 수 없는 작업",
+  open: {
+    managed: (policy) => `${policy} 정책 열기`,
+    inline: (policy, holder) => `${holder}의 ${policy} 정책 열기`,
+    bucket: (bucket) => `${bucket} 버킷의 정책 열기`,
+    keys: (holder) => `${holder}의 키 열기`,
+    all: (holder) => `${holder}의 권한 열기`,
+  },
+  presentDecision: "현재 정책 기준",
+  allowedNow: "확인한 정책은 이 요청을 허용합니다. 정책이 바뀌었거나 다른 원인으로 거부되었습니다.",
+  removeTitle: (part, holder) => `${holder}에서 ${part}을(를) 제거할까요?`,
+  ownAccess: "본인의 접근 권한이 바뀝니다",
+  mayLockOut: "접근 권한을 잃고 직접 되돌리지 못할 수 있습니다.",
+  onlyAdministrator: (tenant) =>
+    `${tenant}에 다른 관리자가 없으므로 다시 접근하려면 클러스터 운영자가 필요할 수 있습니다.`,
+  onlyOperator: "전체 권한 운영자인 다른 사용자가 없으므로 다시 접근하려면 루트 계정의 키가 필요할 수 있습니다.",
+  notYourself: "접근할 수 없게 되므로 본인을 비활성화하거나 삭제할 수 없습니다.",
 };

@@ -11,6 +11,7 @@ import { type OperatorRole, removePassword, setOperator, setPassword, switchUser
 import { ConfirmItem, PasswordDialog, RevokeItem } from "../dialogs";
 import type { Entity } from "../entity";
 import { isSelf } from "../entity";
+import { OwnAccessWarning } from "../ownAccess";
 import { Hint, type Open } from "../parts";
 import { t } from "../texts";
 import { apply, submitting } from "../useChanges";
@@ -73,6 +74,7 @@ export function UserItems({ user, state, open }: Props) {
         ) : (
           <Menu.Item onClick={() => apply(enable, t.nowEnabled(user.name), disable)}>{t.enable}</Menu.Item>
         ))}
+      {may("DisableUser") && isSelf(user, sender) && <Menu.Label maw={260}>{t.notYourself}</Menu.Label>}
     </>
   );
 }
@@ -104,6 +106,7 @@ function OperatorDialog({ user, was, onClose }: { user: Entity<"user">; was: Ope
               </Stack>
             </Radio.Group>
             <Hint>{rolesIn(shown).length > 1 ? t.operatorWarning : t.noOperatorsHere}</Hint>
+            <OwnAccessWarning changes={[setOperator(user, role)]} />
           </>
         )}
       </Loaded>

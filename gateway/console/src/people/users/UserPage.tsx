@@ -16,10 +16,10 @@ import { join, leave } from "../changes";
 import { AddDialog, DeleteItem } from "../dialogs";
 import { EntityPage } from "../EntityPage";
 import { about, type Entity, listOf, pageOf, ROUTES, useEntity } from "../entity";
+import { useRemoval } from "../ownAccess";
 import { Copyable, Enabled, Hint, known, type Open, SectionButton } from "../parts";
 import { Permissions } from "../policies/Permissions";
 import { t } from "../texts";
-import { apply } from "../useChanges";
 import { SshKeys } from "./SshKeys";
 import { signInColumn, UserItems } from "./UserItems";
 
@@ -71,6 +71,7 @@ export function UserPage() {
 
 function GroupsOfUser({ user, groups, open }: { user: Entity<"user">; groups: string[]; open: Open }) {
   const { may } = useSession();
+  const remove = useRemoval(open);
   const { account, name } = user;
   const add = (close: () => void) => (
     <AddDialog
@@ -82,7 +83,11 @@ function GroupsOfUser({ user, groups, open }: { user: Entity<"user">; groups: st
     />
   );
   const menu = menuColumn<string>(String, (group) => (
-    <Menu.Item onClick={() => apply(leave(account, group, name), t.left(name, group), join(account, group, name))}>
+    <Menu.Item
+      onClick={() =>
+        remove(leave(account, group, name), t.removeTitle(name, group), t.left(name, group), join(account, group, name))
+      }
+    >
       {t.removeFromGroup}
     </Menu.Item>
   ));

@@ -64,7 +64,8 @@ export const de: typeof en = {
   notSize: "Geben Sie eine Größe mit Einheit ein, etwa 10 MB.",
   withheld: "Sie dürfen dies nicht sehen.",
   why: "Warum?",
-  allowedByPolicies: "Die Richtlinien erlauben diese Anfrage. Eine Einstellung, Sperre oder ACL hat sie abgelehnt.",
+  allowedByPolicies:
+    "Die geprüften Richtlinien erlauben diese Anfrage. Etwas anderes hat sie abgelehnt, etwa eine Einstellung, Sperre oder ACL.",
   changedMeanwhile: "Jemand anderes hat dies inzwischen geändert, deshalb wurde nichts gespeichert.",
   existsAlready: "Dies gibt es bereits, deshalb wurde nichts gespeichert.",
   notUndone: "Jemand anderes hat dies seitdem geändert, deshalb wurde Ihre Änderung nicht rückgängig gemacht.",

@@ -62,7 +62,8 @@ export const en = {
   notSize: "Enter a size with its unit, such as 10 MB.",
   withheld: "You may not see this.",
   why: "Why?",
-  allowedByPolicies: "The policies allow this request, so a setting, a lock or an access list refused it.",
+  allowedByPolicies:
+    "The policies that were checked allow this request, so something else refused it, such as a setting, a lock or an access list.",
   changedMeanwhile: "Somebody else has changed this in the meantime, so nothing was saved.",
   existsAlready: "This exists already, so nothing was saved.",
   notUndone: "Somebody else has changed this since then, so your change was not undone.",

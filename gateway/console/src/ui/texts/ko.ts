@@ -63,7 +63,7 @@ export const ko: typeof en = {
   notSize: "10 MB처럼 단위를 붙여 크기를 입력하세요.",
   withheld: "볼 권한이 없습니다.",
   why: "이유 보기",
-  allowedByPolicies: "정책은 이 요청을 허용합니다. 설정, 잠금 또는 ACL이 요청을 거부했습니다.",
+  allowedByPolicies: "확인한 정책은 이 요청을 허용합니다. 설정, 잠금, ACL 등 다른 원인으로 요청이 거부되었습니다.",
   changedMeanwhile: "그사이 다른 사람이 변경하여 저장하지 않았습니다.",
   existsAlready: "이미 존재하므로 저장하지 않았습니다.",
   notUndone: "그 뒤에 다른 사람이 변경하여 실행을 취소하지 않았습니다.",
