@@ -2,11 +2,15 @@ package io.coffer.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.APIResponse;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +78,37 @@ final class KeysConsoleIT {
             console.find(AriaRole.COMBOBOX, "Permissions").selectOption("read");
             console.button("Save").click();
             assertThat(console.row("camera")).containsText("Read only" + bucket);
+        }
+    }
+
+    @Test
+    void theNewSecretOfTheSessionsKeyStaysUntilItIsCopied(Store store) {
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(account).go("/keys")) {
+            console.row("this session").getByLabel("Actions for").click();
+            assertThat(console.text("To limit, deactivate or delete it")).isVisible();
+            for (String item : List.of("Change permissions", "Deactivate", "Delete")) {
+                assertThat(console.find(AriaRole.MENUITEM, item)).isDisabled();
+            }
+            console.find(AriaRole.MENUITEM, "Rotate").click();
+            assertThat(console.text("your session ends with the old secret")).isVisible();
+            // The answer arrives when the old secret has ended, so that the page's next request is refused.
+            console.page().route("**/rotate", route -> {
+                APIResponse rotated = route.fetch();
+                await().until(() -> account.admin("GET", "/v1/whoami").send().status() != 200);
+                route.fulfill(new Route.FulfillOptions().setResponse(rotated));
+            });
+            console.page().waitForResponse(response -> response.status() == 401, console.button("Rotate")::click);
+            console.assertAccessible();
+            assertThat(console.page().getByRole(AriaRole.DIALOG)).hasCount(1);
+            String secret = console.find(AriaRole.FIGURE, "Secret key").innerText().strip();
+            console.button("Done").click();
+
+            console.field("Access key").fill(account.accessKey());
+            console.page().locator("input[type=password]").fill(secret);
+            console.button("Sign in").click();
+            assertThat(console.page().getByRole(AriaRole.DIALOG)).hasCount(0);
+            assertThat(console.row("this session")).isVisible();
         }
     }
 

@@ -7,10 +7,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
 import com.microsoft.playwright.options.AriaRole;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,9 +42,7 @@ final class PeopleIT {
     @Test
     void aNewTenantsAdministratorGivesAUserOneFolder() {
         String campus = store.freshName();
-        String other = store.freshName();
-        call("POST", "tenants", "{'name':'%s'}".formatted(other));
-        call("POST", "accounts", "{'name':'%s','tenant':'%s'}".formatted(other, other));
+        String other = newTenant();
         handOver(campus);
         try (Store office = withKey("{'account':'%s'}".formatted(campus));
                 Console dean = CHROMIUM.open(store.adminEndpoint()).go("/tenants")) {
@@ -130,6 +131,9 @@ final class PeopleIT {
         dean.field("Document").fill("{\"Statement\":{\"Effect\":\"Permit\",\"Action\":\"s3:*\",\"Resource\":\"*\"}}");
         assertThat(dean.find(AriaRole.STATUS, "")).containsText("Permit");
         dean.assertAccessible();
+        dean.field("Document").fill("{\"Statement\":{\"Effect\":\"Deny\",\"Action\":\"s3:GetObjekt\",\"Resource\":\"*\"}}");
+        assertThat(dean.find(AriaRole.STATUS, "")).containsText("Unknown actionss3:GetObjekt");
+        assertThat(dean.find(AriaRole.STATUS, "")).containsText("nearest known action is s3:GetObject.");
         pick(dean, "Template", "Read one folder");
         dean.field("Folder").fill("public/");
         dean.field("Bucket").fill(bucket);
@@ -166,6 +170,139 @@ final class PeopleIT {
         dean.choose(fingerprint, "Delete");
         dean.button("Delete").click();
         assertThat(dean.text("logs in to SFTP as")).containsText("ann@" + accountId);
+    }
+
+    @Test
+    void aDenialLeadsATenantsAdministratorToEachKindOfPolicy() {
+        String campus = newTenant();
+        String ann = "accounts/%s/users/ann".formatted(campus);
+        String staff = "accounts/%s/groups/staff".formatted(campus);
+        try (Store office = withKey("{'account':'%s'}".formatted(campus));
+                Console dean = signedInAs(campus, "dean", "tenant-admin")) {
+            String bucket = office.newBucket();
+            String deny = "{'Statement':{'Effect':'Deny','Action':'s3:GetObject','Resource':'arn:aws:s3:::" + bucket + "/%s/*'}}";
+            call("POST", "accounts/%s/users".formatted(campus), "{'name':'ann'}");
+            call("POST", "accounts/%s/groups".formatted(campus), "{'name':'staff'}");
+            call("POST", "accounts/%s/policies".formatted(campus), "{'name':'shut','document':%s}".formatted(deny.formatted("managed")));
+            call("PUT", ann + "/policies/shut", "");
+            call("PUT", ann + "/inline-policies/shut", "{'document':%s}".formatted(deny.formatted("inline")));
+            call("PUT", staff + "/inline-policies/shut", "{'document':%s}".formatted(deny.formatted("group")));
+            call("PUT", staff + "/members/ann", "");
+            String ofBucket = """
+                    {"Statement":[{"Effect":"Deny","Principal":"*","Action":"s3:GetObject","Resource":"arn:aws:s3:::%1$s/bucket/*"},
+                    {"Effect":"Deny","Principal":"*","Action":"s3:ListBucket","Resource":"arn:aws:s3:::%1$s",
+                    "Condition":{"StringLike":{"s3:prefix":"bucket/*"}}}]}""".formatted(bucket);
+            office.s3().putBucketPolicy(put -> put.bucket(bucket).policy(ofBucket));
+            Map<String, String> links = Map.of(
+                    "managed", "Open the policy shut",
+                    "inline", "Open the policy shut of ann",
+                    "group", "Open the policy shut of staff",
+                    "bucket", "Open the policy of the bucket " + bucket);
+            try (Store client = withKey("{'account':'%s','user':'ann'}".formatted(campus))) {
+                links.keySet().forEach(folder -> client.request("HEAD", "/%s/%s/k".formatted(bucket, folder)).send());
+            }
+            await().until(() -> call("GET", "audit?operation=HeadObject&target=" + bucket, "").get("items").size() == links.size());
+
+            links.forEach((folder, link) -> {
+                dean.go("/audit?text=" + bucket).row("/" + folder + "/k").getByText("HeadObject").click();
+                assertThat(dean.page().getByRole(AriaRole.DIALOG)).containsText("denies s3:GetObject");
+                dean.link(link).click();
+                assertThat(dean.text(bucket + "/" + folder + "/*")).isVisible();
+            });
+
+            dean.go("/people/check").field("User").fill("ann@" + campus);
+            dean.field("Action").fill("HeadObject");
+            dean.field("Resource").fill("/" + bucket + "/group/k");
+            dean.button("Check").click();
+            assertThat(dean.link(links.get("group"))).isVisible();
+            dean.assertAccessible();
+            dean.field("Resource").fill("/" + bucket + "/other/k");
+            dean.button("Check").click();
+            dean.link("Open the permissions of ann").click();
+            assertThat(dean.button("Attach policies")).isVisible();
+
+            dean.go("/buckets/" + bucket + "?prefix=bucket/").button("Why?").click();
+            dean.link(links.get("bucket")).click();
+            assertThat(dean.page().getByRole(AriaRole.DIALOG))
+                    .containsText("s3:ListBucket to everyone: " + bucket + "/bucket/*", new ContainsTextOptions().setIgnoreCase(true));
+        }
+    }
+
+    @Test
+    void nobodyChangesTheirOwnAccessUnwarned() {
+        String campus = newTenant();
+        String in = "accounts/" + campus;
+        try (Console dean = signedInAs(campus, "dean", "tenant-admin")) {
+            String document = "{'Statement':{'Effect':'Allow','Action':'s3:GetObject','Resource':'*'}}";
+            call("PUT", in + "/users/dean/password", "{'password':'%s'}".formatted(PASSWORD));
+            call("PUT", in + "/users/dean/inline-policies/own", "{'document':%s}".formatted(document));
+            call("POST", in + "/policies", "{'name':'shared','document':%s}".formatted(document));
+            call("POST", in + "/groups", "{'name':'staff'}");
+            call("PUT", in + "/groups/staff/members/dean", "");
+            call("PUT", in + "/groups/staff/policies/shared", "");
+            call("POST", in + "/users", "{'name':'ann'}");
+            call("PUT", in + "/groups/staff/members/ann", "");
+            String alone = campus + " has no other administrator";
+
+            dean.go("/people").button("Actions for dean").click();
+            assertThat(dean.text("You cannot disable or delete yourself")).isVisible();
+            dean.page().keyboard().press("Escape");
+            for (String item : List.of("Change operator role", "Remove password")) {
+                assertWarns(dean, alone, () -> dean.choose("dean", item));
+            }
+            dean.go("/people/user?name=dean");
+            assertWarns(dean, alone, () -> dean.choose("staff", "Remove from group"));
+            assertWarns(dean, alone, () -> dean.choose("AmazonS3FullAccess", "Remove"));
+            for (String button : List.of("own", "Add inline policy", "Set boundary")) {
+                assertWarns(dean, alone, () -> dean.button(button).click());
+            }
+            assertWarns(dean, alone, () -> {
+                dean.button("Attach policies").click();
+                pick(dean, "Policies", "shared");
+            });
+            dean.choose("own", "Remove");
+            dean.button("Remove").click();
+            assertThat(dean.button("own")).hasCount(0);
+            dean.button("Undo").click();
+            assertThat(dean.button("own")).isVisible();
+            assertWarns(dean, alone, () -> dean.go("/people/policy?name=shared").button("Edit").click());
+            dean.go("/people/group?name=staff");
+            assertWarns(dean, alone, () -> dean.choose("shared", "Remove"));
+            assertWarns(dean, alone, () -> dean.choose("dean", "Remove from group"));
+            dean.choose("ann", "Remove from group");
+            assertThat(dean.text("ann was removed from staff")).isVisible();
+        }
+        String name = store.freshName();
+        try (Console operator = signedInAs("-", name, "full").go("/people?filter=" + name)) {
+            assertWarns(operator, "You can lock yourself out", () -> operator.choose(name, "Change operator role"));
+        } finally {
+            call("DELETE", "accounts/-/users/" + name + "?force=true", "");
+        }
+    }
+
+    private static void assertWarns(Console console, String warning, Runnable begin) {
+        begin.run();
+        assertThat(console.find(AriaRole.ALERT, "This changes your own access")).containsText(warning);
+        console.button("Cancel").click();
+    }
+
+    /** A tenant with an account of the same name. */
+    private String newTenant() {
+        String name = store.freshName();
+        call("POST", "tenants", "{'name':'%s'}".formatted(name));
+        call("POST", "accounts", "{'name':'%s','tenant':'%s'}".formatted(name, name));
+        return name;
+    }
+
+    /** A new user with an operator's role and all of its account's files. */
+    private Console signedInAs(String account, String user, String role) {
+        String users = "accounts/" + account + "/users";
+        call("POST", users, "{'name':'%s'}".formatted(user));
+        call("PUT", users + "/" + user + "/operator", "{'role':'%s'}".formatted(role));
+        call("PUT", users + "/" + user + "/policies/AmazonS3FullAccess", "");
+        JsonNode key = call("POST", "keys", "{'account':'%s','user':'%s'}".formatted(account, user));
+        return CHROMIUM.open(store.adminEndpoint())
+                .signIn(key.get("accessKey").asString(), key.get("secretKey").asString());
     }
 
     @Test
@@ -240,7 +377,7 @@ final class PeopleIT {
                 .header("Content-Type", "application/json")
                 .body(body.replace('\'', '"'))
                 .send();
-        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        assertThat(response.status()).as(response.text()).isIn(200, 204);
         return JsonMapper.shared().readTree(response.text());
     }
 }
