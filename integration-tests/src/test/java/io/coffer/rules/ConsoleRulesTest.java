@@ -24,9 +24,11 @@ final class ConsoleRulesTest {
             "session/SignInForm.tsx", "has no page behind it");
 
     /** The files with a plain field that looks like one of the kinds, and their reasons. */
-    private static final Map<String, String> PLAIN_FIELDS =
-            Map.of("recovery/ChooseBucket.tsx", "filters the names of buckets",
-            "security/deviceDialogs.tsx", "a one-time code is a text of digits");
+    private static final Map<String, String> PLAIN_FIELDS = Map.of(
+            "recovery/ChooseBucket.tsx",
+            "filters the names of buckets",
+            "security/deviceDialogs.tsx",
+            "a one-time code is a text of digits");
 
     private static final String WORDS_OF_KINDS =
             "size|quota|bytes|below|bandwidth|days?|date|until|expires|interval|timeout|time|length|path|prefix|folder|accounts";
@@ -48,9 +50,11 @@ final class ConsoleRulesTest {
         Pattern pattern = Pattern.compile(expression);
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(SOURCES)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".tsx")).toList()) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".tsx")).toList()) {
                 String name = SOURCES.relativize(file).toString();
-                if (!name.startsWith("ui/") && pattern.matcher(Files.readString(file)).find()) {
+                if (!name.startsWith("ui/")
+                        && pattern.matcher(Files.readString(file)).find()) {
                     found.add(name);
                 }
             }

@@ -341,8 +341,7 @@ final class ApiLayer {
         Authenticator authenticator =
                 new Authenticator(settings.auth().ofAdmin(QueryService.SIGNING_SERVICES), access.credentials);
         return new QueryService(
-                new QueryService.Parts(ids, authenticator, access.audit, parts.clock(), access.shares),
-                queryApis);
+                new QueryService.Parts(ids, authenticator, access.audit, parts.clock(), access.shares), queryApis);
     }
 
     private AdminService admin() {
@@ -361,6 +360,15 @@ final class ApiLayer {
                         new ScrapeService(features.scrapes),
                         features.health::outage,
                         parts.clock()),
-                AdminRoutes.of(settings, parts, store, access, features, authenticator, bridge, exposed, new ActionCatalog(operations, queryApis)));
+                AdminRoutes.of(
+                        settings,
+                        parts,
+                        store,
+                        access,
+                        features,
+                        authenticator,
+                        bridge,
+                        exposed,
+                        new ActionCatalog(operations, queryApis)));
     }
 }

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** An operation that replaces a document of a bucket or of an object refuses a write that rests on an outdated read. */
 final class S3RevisionsTest {
-    private static final String TAGS =
-            "<Tagging><TagSet><Tag><Key>k</Key><Value>%s</Value></Tag></TagSet></Tagging>";
+    private static final String TAGS = "<Tagging><TagSet><Tag><Key>k</Key><Value>%s</Value></Tag></TagSet></Tagging>";
     private static final List<String> WORDS = List.of("one", "two", "three");
 
     @AutoClose
@@ -64,7 +63,8 @@ final class S3RevisionsTest {
 
     @Test
     void theDocumentsOfABucket() {
-        owner.manage("PUT", "accounts/-/event-targets/hook", Map.of("url", "https://hook.example.test/", "format", "minio"));
+        owner.manage(
+                "PUT", "accounts/-/event-targets/hook", Map.of("url", "https://hook.example.test/", "format", "minio"));
         String arn = owner.manage("GET", "accounts/-/event-targets", Map.of())
                 .at("/items/0/arn")
                 .asString();

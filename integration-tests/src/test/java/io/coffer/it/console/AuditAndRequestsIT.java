@@ -112,7 +112,9 @@ final class AuditAndRequestsIT {
     void everyDisplayedValueFindsItsRecord(Store store) {
         String bucket = store.newBucket();
         String user = store.freshName();
-        store.admin("POST", "/v1/accounts/-/users").body("{\"name\": \"%s\"}".formatted(user)).send();
+        store.admin("POST", "/v1/accounts/-/users")
+                .body("{\"name\": \"%s\"}".formatted(user))
+                .send();
         JsonNode key = JsonMapper.shared()
                 .readTree(store.admin("POST", "/v1/keys")
                         .body("{\"account\": \"-\", \"user\": \"%s\"}".formatted(user))
@@ -134,7 +136,8 @@ final class AuditAndRequestsIT {
             Locator refusal = console.go("/audit?request=" + id).row("/plan");
             List<String> cells = cells(refusal);
             assertThat(cells.get(2)).isEqualTo(user + "@root");
-            List<String> facts = facts(console, "Response|Time|Target|Account|Principal|Access key|Address|Interface|Request id");
+            List<String> facts =
+                    facts(console, "Response|Time|Target|Account|Principal|Access key|Address|Interface|Request id");
             paste(console, "Search", cells.subList(0, 4), refusal);
             paste(console, "Search", facts, refusal);
             Map.of("From", 0, "Until", 0, "Operation", 1, "Principal", 2, "Target", 3)

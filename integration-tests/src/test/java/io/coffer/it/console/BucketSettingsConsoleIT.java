@@ -294,7 +294,17 @@ class BucketSettingsConsoleIT {
                 console.button("Add to the policy").click();
                 assertThat(console.field("Folder")).isFocused();
 
-                Map.of("a", "eve@example.org@root", "b", "eve@example.org@" + account, "c", arn, "d", "root", "e", account)
+                Map.of(
+                                "a",
+                                "eve@example.org@root",
+                                "b",
+                                "eve@example.org@" + account,
+                                "c",
+                                arn,
+                                "d",
+                                "root",
+                                "e",
+                                account)
                         .forEach((folder, name) -> {
                             console.field("Account or user").fill(name);
                             console.field("Folder").fill("s3://" + bucket + "/" + folder);

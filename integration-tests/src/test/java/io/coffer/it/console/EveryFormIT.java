@@ -51,7 +51,8 @@ final class EveryFormIT {
         store.s3().createBucket(create -> create.bucket("archive").objectLockEnabledForBucket(true));
         store.s3().createBucket(create -> create.bucket("cold"));
         store.s3().putObject(put -> put.bucket("archive").key("notes.txt"), RequestBody.fromString("notes"));
-        String policy = "{\\\"Statement\\\":{\\\"Effect\\\":\\\"Allow\\\",\\\"Action\\\":\\\"s3:GetObject\\\",\\\"Resource\\\":\\\"*\\\"}}";
+        String policy =
+                "{\\\"Statement\\\":{\\\"Effect\\\":\\\"Allow\\\",\\\"Action\\\":\\\"s3:GetObject\\\",\\\"Resource\\\":\\\"*\\\"}}";
         for (String call : List.of(
                 "POST tenants {'name':'acme'}",
                 "POST accounts {'name':'acme','tenant':'acme'}",

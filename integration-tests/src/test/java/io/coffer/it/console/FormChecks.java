@@ -37,7 +37,8 @@ final class FormChecks {
             "names", new Sample("root; acme", "root, acme", "", "root"));
 
     /** The calls that are no GET, and still only read. */
-    private static final Pattern READING = Pattern.compile("/v1/(session/renew|explain|policies/check|\\w+/plan)$|dryRun=true");
+    private static final Pattern READING =
+            Pattern.compile("/v1/(session/renew|explain|policies/check|\\w+/plan)$|dryRun=true");
 
     private static final String DOUBLE_CLICK = "button => { button.focus(); button.click(); button.click(); }";
     private static final String FAILURE = "[role=alert]:has-text('cannot be reached')";
@@ -95,12 +96,16 @@ final class FormChecks {
     }
 
     private static boolean changes(Request request) {
-        return !request.method().matches("GET|HEAD") && !READING.matcher(request.url()).find();
+        return !request.method().matches("GET|HEAD")
+                && !READING.matcher(request.url()).find();
     }
 
     String summary() {
         return "%d forms were opened, and %d were sent. Not sent: %s"
-                .formatted(opened.size(), sent.size(), opened.stream().filter(form -> !sent.contains(form)).toList());
+                .formatted(
+                        opened.size(),
+                        sent.size(),
+                        opened.stream().filter(form -> !sent.contains(form)).toList());
     }
 
     void fault(String place, String what) {
@@ -151,7 +156,8 @@ final class FormChecks {
         field.fill("");
         field.pressSequentially(sample.typed);
         require(field.inputValue().equals(sample.typed), place, sample.typed + " has become " + field.inputValue());
-        String note = field.locator("xpath=../following-sibling::*[contains(@class, 'understood')]").textContent();
+        String note = field.locator("xpath=../following-sibling::*[contains(@class, 'understood')]")
+                .textContent();
         // A form may object to the sample instead.
         require(note.contains(sample.understood) || !isValid(field), place, sample.typed + " is explained as " + note);
         if (!sample.wrong.isEmpty()) {
@@ -187,7 +193,8 @@ final class FormChecks {
             dropChanges();
         }
         page.waitForFunction("document.activeElement !== document.body");
-        page.locator(".mantine-Notification-root [aria-label=Close]").evaluateAll("all => all.forEach(each => each.click())");
+        page.locator(".mantine-Notification-root [aria-label=Close]")
+                .evaluateAll("all => all.forEach(each => each.click())");
         page.waitForCondition(() -> count(".mantine-Notification-root") == 0);
     }
 
@@ -212,7 +219,10 @@ final class FormChecks {
         }
         sent.add(place);
         if (count(".dialog-buttons") > 0) {
-            require(count(".dialog-buttons:not([data-stoppable]) button:enabled") == 0, place, "it can be cancelled halfway");
+            require(
+                    count(".dialog-buttons:not([data-stoppable]) button:enabled") == 0,
+                    place,
+                    "it can be cancelled halfway");
         }
         failChange(place);
     }
@@ -221,7 +231,8 @@ final class FormChecks {
     private void complete(Locator dialog) {
         Locator submit = dialog.locator(".dialog-buttons [type=submit]");
         for (String needed : List.of(":is([required], [data-autofocus])", "")) {
-            String selector = ":is(input:is(:not([type]), [type=text], [type=password]), textarea):visible:enabled:not([readonly])";
+            String selector =
+                    ":is(input:is(:not([type]), [type=text], [type=password]), textarea):visible:enabled:not([readonly])";
             for (int index = 0; index < dialog.locator(selector + needed).count(); index++) {
                 Locator input = dialog.locator(selector + needed).nth(index);
                 if (input.inputValue().isEmpty()) {
@@ -239,7 +250,9 @@ final class FormChecks {
         String label = String.valueOf(input.evaluate("input => input.labels[0]?.innerText ?? ''"));
         return sample != null
                 ? sample.usual
-                : label.matches("Type “.*” to confirm") ? label.replaceAll("^Type “|” to confirm$", "") : "sample-with-20-signs";
+                : label.matches("Type “.*” to confirm")
+                        ? label.replaceAll("^Type “|” to confirm$", "")
+                        : "sample-with-20-signs";
     }
 
     private void failChange(String place) {

@@ -91,7 +91,8 @@ final class FormsIT {
                 }
             });
             console.button("Pause lifecycle").click();
-            // The second half of the double click waits until the first change has ended, and follows the row to its new place.
+            // The second half of the double click waits until the first change has ended, and follows the row to its
+            // new place.
             console.button("Resume lifecycle").hover();
             page.mouse().down(new Mouse.DownOptions().setClickCount(2));
             page.mouse().up(new Mouse.UpOptions().setClickCount(2));

@@ -201,7 +201,9 @@ final class NavigationIT {
                         .containsText(task[2]);
                 console.assertAccessible();
                 console.button("Close").click();
-                console.page().waitForFunction("!document.querySelector('[role=dialog]') && document.activeElement !== document.body");
+                console.page()
+                        .waitForFunction(
+                                "!document.querySelector('[role=dialog]') && document.activeElement !== document.body");
             }
             jump(console, "harden", "Harden the store");
             assertThat(console.find(AriaRole.HEADING, "Hardening")).isInViewport();
@@ -229,7 +231,8 @@ final class NavigationIT {
                 String[] cells = line.split(" *\\| *", -1);
                 for (String words : cells[1 + List.of("en", "de", "ko").indexOf(language)].split(", ", -1)) {
                     page.getByRole(AriaRole.COMBOBOX).fill(words);
-                    assertThat(page.locator("[role=option][value='%s']".formatted(cells[0])).count())
+                    assertThat(page.locator("[role=option][value='%s']".formatted(cells[0]))
+                                    .count())
                             .as("%s for '%s'", cells[0], words)
                             .isOne();
                 }

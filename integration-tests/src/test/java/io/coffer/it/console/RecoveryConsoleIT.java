@@ -77,11 +77,13 @@ final class RecoveryConsoleIT {
             console.field("Moment").fill("2001-01-01T08:00");
             assertThat(console.text("Choose a moment between")).isVisible();
             assertThat(console.button("Show the files")).isDisabled();
-            String earliest = console.text("Choose a moment between").innerText().replaceAll(".*between | and now.", "");
+            String earliest =
+                    console.text("Choose a moment between").innerText().replaceAll(".*between | and now.", "");
             assertThat(console.find(AriaRole.REGION, "Recovery window")).containsText(earliest);
             console.field("Moment").fill(earliest);
             console.button("Restore").click();
-            assertThat(console.text("There is nothing to restore for this moment.")).isVisible();
+            assertThat(console.text("There is nothing to restore for this moment."))
+                    .isVisible();
             submit(console, "Cancel");
             console.field("Moment").fill("2001-02-30");
             console.button("Restore").click();
@@ -108,7 +110,8 @@ final class RecoveryConsoleIT {
         ObjectNode window = (ObjectNode) admin(account, "PUT", "buckets/" + bucket + "/window", "{'length':'14d'}");
         window.put("earliest", "2027-01-01T08:00:00.5Z").put("latest", "2027-01-15T08:00:00.5Z");
         try (Console console = CHROMIUM.open(store.adminEndpoint(), options -> options.setTimezoneId("UTC"))) {
-            console.page().route("**/window", route -> route.fulfill(new Route.FulfillOptions().setBody(window.toString())));
+            console.page()
+                    .route("**/window", route -> route.fulfill(new Route.FulfillOptions().setBody(window.toString())));
             console.signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY).go("/buckets/" + bucket + "/recovery");
             assertThat(console.find(AriaRole.REGION, "Recovery window")).containsText("8:10:01");
         }
@@ -221,7 +224,8 @@ final class RecoveryConsoleIT {
             assertThat(console.find(AriaRole.REGION, "Last restore")).containsText("Restored");
             console.link("Files").click();
             assertThat(console.row("notes.txt")).isVisible();
-            console.page().waitForCondition(() -> console.page().request().get(link).ok());
+            console.page()
+                    .waitForCondition(() -> console.page().request().get(link).ok());
             assertThat(views()).as("the view that a download may still need").hasSize(1);
         }
     }

@@ -75,8 +75,8 @@ final class RemediesIT {
 
     @Test
     void everyAlarmLeadsToItsRemedy(Store root) {
-        ObjectNode health =
-                (ObjectNode) JSON.readTree(root.admin("GET", "/v1/health").send().text());
+        ObjectNode health = (ObjectNode)
+                JSON.readTree(root.admin("GET", "/v1/health").send().text());
         health.putArray("causes");
         ArrayNode notices = health.putArray("notices");
         for (AlarmKind kind : AlarmKind.values()) {

@@ -196,7 +196,8 @@ final class RevisionsIT {
                         "/v1/accounts/-/policies/p"),
                 new Form(
                         "/people/role?name=r",
-                        () -> fill("Edit", "Trust policy", TRUST.formatted("mine").replace('\'', '"')),
+                        () -> fill(
+                                "Edit", "Trust policy", TRUST.formatted("mine").replace('\'', '"')),
                         "PUT /v1/accounts/-/roles/r/trust-policy {'trustPolicy':" + TRUST.formatted("theirs") + "}",
                         "/v1/accounts/-/roles/r"),
                 new Form(
@@ -303,7 +304,14 @@ final class RevisionsIT {
                         "/v1/remote-buckets"),
                 new Form(
                         "/replication",
-                        () -> fill("Replicate a bucket", "Bucket", "source", "Destination", "copy", "Only keys with this prefix", "mine"),
+                        () -> fill(
+                                "Replicate a bucket",
+                                "Bucket",
+                                "source",
+                                "Destination",
+                                "copy",
+                                "Only keys with this prefix",
+                                "mine"),
                         "PUT /v1/buckets/source/replication {'destination':'copy','prefix':'theirs'}",
                         "/source?replication",
                         "copy",
@@ -409,7 +417,16 @@ final class RevisionsIT {
 
     private void aNewRemoteChangesNoOther() {
         open("/replication");
-        fill("Add a remote", "Name", "twin", "Endpoint", store.endpoint().toString(), "Access key", "K", "Secret key", "S");
+        fill(
+                "Add a remote",
+                "Name",
+                "twin",
+                "Endpoint",
+                store.endpoint().toString(),
+                "Access key",
+                "K",
+                "Secret key",
+                "S");
         call("PUT /v1/remotes/twin " + remote());
         submit().click();
         assertThat(dialog()).containsText("This exists already");

@@ -18,7 +18,11 @@ record SettingForms(BiConsumer<String, String> editor) {
     List<Form> all(String arn) {
         return List.of(
                 setting("Tags", "docs?tagging", "{'TagSet':[{'Key':'mine','Value':''}]}", TAGS.formatted("theirs")),
-                setting("Bucket policy", "docs?policy", BUCKET_POLICY.formatted("mine"), BUCKET_POLICY.formatted("theirs")),
+                setting(
+                        "Bucket policy",
+                        "docs?policy",
+                        BUCKET_POLICY.formatted("mine"),
+                        BUCKET_POLICY.formatted("theirs")),
                 setting(
                         "Lifecycle",
                         "docs?lifecycle",
@@ -42,7 +46,8 @@ record SettingForms(BiConsumer<String, String> editor) {
                 setting(
                         "Notifications",
                         "plain?notification",
-                        "{'QueueConfigurations':[{'Id':'mine','QueueArn':'" + arn + "','Events':['s3:ObjectCreated:*']}]}",
+                        "{'QueueConfigurations':[{'Id':'mine','QueueArn':'" + arn
+                                + "','Events':['s3:ObjectCreated:*']}]}",
                         "<NotificationConfiguration><QueueConfiguration><Id>theirs</Id><Queue>" + arn
                                 + "</Queue><Event>s3:ObjectCreated:*</Event></QueueConfiguration></NotificationConfiguration>"),
                 new Form(

@@ -62,8 +62,12 @@ final class SettingsConsoleIT {
             assertReadable(console.row("webhook: 127.0.0.1"), "server");
             assertReadable(console.go("/system/upgrade").find(AriaRole.TABLE, "Restarts"), "Cannot be spared");
             assertThat(console.page().locator("td[data-below=Reasons]")).isVisible();
-            console.page().route("**/v1/certificates", route -> route.fulfill(new Route.FulfillOptions().setBody(CERTIFICATES)));
-            assertThat(console.go("/system/certificates").row("s3.example").locator("time")).isVisible();
+            console.page()
+                    .route(
+                            "**/v1/certificates",
+                            route -> route.fulfill(new Route.FulfillOptions().setBody(CERTIFICATES)));
+            assertThat(console.go("/system/certificates").row("s3.example").locator("time"))
+                    .isVisible();
             assertReadable(console.row("s3.example"), "Valid");
             console.go("/system/settings?do=audit-log");
             assertThat(console.page().getByRole(AriaRole.DIALOG)).containsText("Fixed by the configuration of");
@@ -91,7 +95,6 @@ final class SettingsConsoleIT {
         assertThat((List<?>) part.evaluate("""
                         part => [...part.querySelectorAll('td, td div, td .name *')]
                           .filter(each => !each.checkVisibility() || each.scrollWidth > each.clientWidth + 1 || each.getBoundingClientRect().right > innerWidth)
-                          .map(each => each.textContent).filter(Boolean)"""))
-                .isEmpty();
+                          .map(each => each.textContent).filter(Boolean)""")).isEmpty();
     }
 }

@@ -132,7 +132,8 @@ final class SharingIT {
             owner.button("Rename").click();
             assertThat(owner.text("Revoked 1 link.")).isVisible();
             put(store, bucket, "a.txt", "text/plain", "private");
-            friend.page().waitForCondition(() -> friend.page().request().get(url).status() == 403);
+            friend.page()
+                    .waitForCondition(() -> friend.page().request().get(url).status() == 403);
         }
     }
 

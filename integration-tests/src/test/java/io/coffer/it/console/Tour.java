@@ -16,7 +16,8 @@ final class Tour {
               .map(link => link.getAttribute('href')).filter(address => address.startsWith('#')).map(address => address.slice(1))""";
 
     /** These change nothing but the view. */
-    private static final String BUTTONS = "main button:visible:enabled:not(tbody tr + tr *, .sort, [aria-label=Copy], [aria-label=Calendar])";
+    private static final String BUTTONS =
+            "main button:visible:enabled:not(tbody tr + tr *, .sort, [aria-label=Copy], [aria-label=Calendar])";
 
     private static final String ITEMS = "button[role=menuitem]:enabled";
     private static final String NAMES = "all => all.map(each => each.ariaLabel || each.innerText.trim())";
@@ -33,7 +34,8 @@ final class Tour {
 
     void visit(List<String> roots) {
         List<String> addresses = new ArrayList<>(roots.equals(List.of("/")) ? List.of("/overview") : roots);
-        Set<String> seen = new HashSet<>(addresses.stream().map(Tour::withoutValues).toList());
+        Set<String> seen =
+                new HashSet<>(addresses.stream().map(Tour::withoutValues).toList());
         for (int next = 0; next < addresses.size(); next++) {
             String address = addresses.get(next);
             open(address);
@@ -91,7 +93,12 @@ final class Tour {
             page.waitForCondition(() -> page.locator("[role=menu]").count() == 0);
             items.forEach(each -> press(address, name, each));
         } catch (PlaywrightException e) {
-            String step = Stream.of(e.getStackTrace()).map(String::valueOf).filter(frame -> frame.startsWith("io.coffer")).limit(2).toList().toString();
+            String step = Stream.of(e.getStackTrace())
+                    .map(String::valueOf)
+                    .filter(frame -> frame.startsWith("io.coffer"))
+                    .limit(2)
+                    .toList()
+                    .toString();
             checks.fault(place, String.valueOf(e.getMessage()).replaceAll("(?s)stack=.*Call log", "") + " at " + step);
             checks.dropChanges();
             page.reload();

@@ -353,7 +353,8 @@ final class UploadsIT {
             for (String type : List.of("dragEnter", "dragOver", "drop")) {
                 String event = "{'type':'%s','x':600,'y':400,'data':{'items':[],'files':['%s'],'dragOperationsMask':1}}"
                         .formatted(type, directory.resolve("trip"));
-                browser.send("Input.dispatchDragEvent", JsonParser.parseString(event).getAsJsonObject());
+                browser.send(
+                        "Input.dispatchDragEvent", JsonParser.parseString(event).getAsJsonObject());
             }
             console.link("trip/").click();
             assertThat(console.link("later/")).isVisible();

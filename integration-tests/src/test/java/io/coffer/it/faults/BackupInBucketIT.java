@@ -60,11 +60,10 @@ final class BackupInBucketIT {
                         .isEqualTo(200);
                 call(store, "POST", "backup/schedule/run", "");
                 String second = ended(store, "DONE").path("id").asString();
-                await().untilAsserted(
-                                () -> assertThat(listed(store, "id")).containsExactlyInAnyOrder(first, second));
+                await().untilAsserted(() -> assertThat(listed(store, "id")).containsExactlyInAnyOrder(first, second));
                 call(store, "POST", "backups/" + second + "/verify", "");
-                await().untilAsserted(
-                                () -> assertThat(listed(store, "state")).containsExactlyInAnyOrder("STORED", "VERIFIED"));
+                await().untilAsserted(() ->
+                        assertThat(listed(store, "state")).containsExactlyInAnyOrder("STORED", "VERIFIED"));
                 assertThat(process.stop()).isZero();
             }
 

@@ -92,7 +92,8 @@ final class PartitionSearch {
         boolean indexed = SearchRules.state(feed).complete();
         List<Range> pairs = pairs();
         if (indexed) {
-            // The index narrows only by the beginning and the extension, so other patterns need no pass for each spelling.
+            // The index narrows only by the beginning and the extension, so other patterns need no pass for each
+            // spelling.
             boolean narrowed = !search.name().startsWith(Search.ANY) || hasExtension(search.name());
             for (String name : narrowed ? search.spellings() : List.of(search.name())) {
                 find(conditions(pairs, name), true);

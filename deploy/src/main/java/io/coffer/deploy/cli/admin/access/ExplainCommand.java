@@ -19,7 +19,10 @@ public final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
     private Invocation admin;
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "An action such as s3:GetObject, or an operation of S3 such as HeadObject.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ACTION",
+            description = "An action such as s3:GetObject, or an operation of S3 such as HeadObject.")
     private String action = "";
 
     @Parameters(index = "1", paramLabel = "RESOURCE", description = "An ARN, BUCKET, BUCKET/KEY, or *.")

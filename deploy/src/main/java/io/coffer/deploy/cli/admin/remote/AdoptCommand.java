@@ -100,7 +100,8 @@ public final class AdoptCommand extends Noun {
         boolean proved = status.path("state").asString().equals("proved");
         if (admin.printsJson()) {
             admin.print(status);
-        } else if (proved && status.path("versions").asLong() + status.path("superseded").asLong() == 0) {
+        } else if (proved
+                && status.path("versions").asLong() + status.path("superseded").asLong() == 0) {
             admin.print("No objects were found in %s. Check that it is the right bucket."
                     .formatted(status.path("source").asString()));
         } else if (proved) {

@@ -151,7 +151,8 @@ public final class PairCommand extends Noun {
         }
         long different = result.path("different").asLong();
         long versions = result.path("differentVersions").asLong();
-        long compared = result.path("equalVersions").asLong() + result.path("archivedVersions").asLong();
+        long compared = result.path("equalVersions").asLong()
+                + result.path("archivedVersions").asLong();
         if (admin.printsJson()) {
             admin.print(result);
         } else if (different + versions == 0 && compared == 0) {

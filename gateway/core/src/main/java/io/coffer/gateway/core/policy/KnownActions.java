@@ -60,7 +60,11 @@ public final class KnownActions {
         return actions.entrySet().stream()
                 .map(known -> Map.entry(
                         known.getValue(),
-                        Nearest.typos(sought, known.getKey().substring(qualified ? 0 : known.getKey().indexOf(':') + 1))))
+                        Nearest.typos(
+                                sought,
+                                known.getKey()
+                                        .substring(
+                                                qualified ? 0 : known.getKey().indexOf(':') + 1))))
                 .min(Comparator.comparingInt(Map.Entry::getValue))
                 .orElseThrow()
                 .getKey();
@@ -69,7 +73,8 @@ public final class KnownActions {
     /** Sentences about the first actions of a valid policy that match no action of this store. */
     public List<String> hints(String policy) throws RequestException {
         List<String> patterns = new ArrayList<>();
-        for (JsonNode statement : StatementReader.oneOrMany(PolicyDocument.members(policy).path("Statement"))) {
+        for (JsonNode statement :
+                StatementReader.oneOrMany(PolicyDocument.members(policy).path("Statement"))) {
             StatementReader.oneOrMany(statement.path(statement.has("Action") ? "Action" : "NotAction"))
                     .forEach(pattern -> patterns.add(pattern.asString()));
         }

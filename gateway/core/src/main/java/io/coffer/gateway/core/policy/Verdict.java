@@ -23,7 +23,12 @@ public final class Verdict {
         IMPLICIT_DENY
     }
 
-    private Verdict(Outcome outcome, String action, List<Match> statements, Supplier<String> reason, Match.@Nullable Source lacking) {
+    private Verdict(
+            Outcome outcome,
+            String action,
+            List<Match> statements,
+            Supplier<String> reason,
+            Match.@Nullable Source lacking) {
         this.outcome = outcome;
         this.action = action;
         this.statements = statements;

@@ -212,8 +212,8 @@ public final class MetricHistory {
         SortedMap<Long, Sample> own = new TreeMap<>(unstored);
         SortedMap<Long, Sample> found =
                 step % HOUR == 0 ? hours(from, now, own) : minutes(Math.max(from, now - DAY), now, own);
-        return withLastCount(
-                Sample.rollUp(found.subMap(from, Math.max(from, now + 1)).values(), step));
+        return withLastCount(Sample.rollUp(
+                found.subMap(from, Math.max(from, now + 1)).values(), step));
     }
 
     /** A changed count of objects is stored at once, so an interval without a count has that of the interval before it. */

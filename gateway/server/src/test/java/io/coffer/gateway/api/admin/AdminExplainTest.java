@@ -112,8 +112,9 @@ final class AdminExplainTest extends TenantsFixture {
 
     @Test
     void aMisspeltActionGetsAHintAndCanBeStored() {
-        String document = "{'Statement':[{'Effect':'Allow','Resource':'*','Action':['*','s3:Get*','iam:createuser','s3:GetObjekt']},"
-                + "{'Effect':'Deny','Resource':'*','NotAction':['s3:HeadObject','iam:CraeteUser','s3:Gte*']}]}";
+        String document =
+                "{'Statement':[{'Effect':'Allow','Resource':'*','Action':['*','s3:Get*','iam:createuser','s3:GetObjekt']},"
+                        + "{'Effect':'Deny','Resource':'*','NotAction':['s3:HeadObject','iam:CraeteUser','s3:Gte*']}]}";
 
         JsonNode checked = call("POST policies/check {'document':" + document + "}");
 
@@ -148,7 +149,9 @@ final class AdminExplainTest extends TenantsFixture {
         return call(question("GetObject", resource, "ann@lab"))
                 .get("policies")
                 .valueStream()
-                .map(policy -> String.join(" ", policy.valueStream().map(JsonNode::asString).toList())
+                .map(policy -> String.join(
+                                " ",
+                                policy.valueStream().map(JsonNode::asString).toList())
                         .strip())
                 .toList();
     }

@@ -183,8 +183,8 @@ final class AdminRevisionsTest extends TenantsFixture {
     void aRecoveryWindow() {
         group.given().bucket("records", ROOT);
         String path = "buckets/records/window";
-        checkOneAfterAnother(
-                new Document("GET " + path, "/revision", "PUT " + path + " {'length':'%s'}", List.of("1d", "2d", "3d")));
+        checkOneAfterAnother(new Document(
+                "GET " + path, "/revision", "PUT " + path + " {'length':'%s'}", List.of("1d", "2d", "3d")));
     }
 
     @Test

@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 final class BackupOperationsTest extends AdminFixture {
-    private static final String ORDER = "{\"location\":\"/backup\",\"key\":\"YSBsZW5ndGh5IHNlY3JldA==\",\"takeOver\":true}";
-    private static final String HOURLY = "{\"location\":\"/backup\",\"key\":\"YSBsZW5ndGh5IHNlY3JldA==\",\"every\":\"1h\",\"last\":3}";
+    private static final String ORDER =
+            "{\"location\":\"/backup\",\"key\":\"YSBsZW5ndGh5IHNlY3JldA==\",\"takeOver\":true}";
+    private static final String HOURLY =
+            "{\"location\":\"/backup\",\"key\":\"YSBsZW5ndGh5IHNlY3JldA==\",\"every\":\"1h\",\"last\":3}";
     private static final BackupJob.Progress DONE = new BackupJob.Progress(BackupJob.State.DONE, 9, 9, 9, "id", "");
 
     private final Node first = metaserver("meta-1");
@@ -54,7 +56,8 @@ final class BackupOperationsTest extends AdminFixture {
         refused(run("GET", "/v1/backup", ""), 404, "NoSuchBackup");
         refused(run("POST", "/v1/backup", "{}"), 400, "InvalidArgument");
         assertThat(ok("POST", "/v1/backup", ORDER).get("state").asString()).isEqualTo("RUNNING");
-        assertThat(job().order()).isEqualTo(new BackupOrder("/backup", "YSBsZW5ndGh5IHNlY3JldA==", true, "", "", "", "", "", "", ""));
+        assertThat(job().order())
+                .isEqualTo(new BackupOrder("/backup", "YSBsZW5ndGh5IHNlY3JldA==", true, "", "", "", "", "", "", ""));
         assertThat(job().toString()).doesNotContain("YSBsZW5ndGh5IHNlY3JldA==");
         refused(run("POST", "/v1/backup", ORDER), 409, "BackupRunning");
 

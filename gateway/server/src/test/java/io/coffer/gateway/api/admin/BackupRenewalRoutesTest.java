@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 /** No new version of the cluster key gets into a backup whose key or passphrase is older than that version. */
 final class BackupRenewalRoutesTest extends ActsFixture {
     private static final String KNOWN = "{'location':'/old','key':'YSBsZW5ndGh5IHNlY3JldA==','every':'1h','last':3}";
-    private static final String FRESH = "{'location':'/new','key':'YW5vdGhlciBsb25nIHNlY3JldA==','every':'1h','last':3}";
+    private static final String FRESH =
+            "{'location':'/new','key':'YW5vdGhlciBsb25nIHNlY3JldA==','every':'1h','last':3}";
 
     private final Node writer = new Node(
             new NodeId(UUID.randomUUID()), Node.Role.METASERVER, "meta", "s/r/h", "h:1", "h:2", Node.State.UP, false);
@@ -135,7 +136,8 @@ final class BackupRenewalRoutesTest extends ActsFixture {
                 .contains("outside backups have stopped", "a new passphrase");
 
         // The same passphrase, with a line end.
-        assertThat(send("PUT backup/schedule " + FRESH.replace("YW5vdGhlciBsb25nIHNlY3JldA==", "YSBsZW5ndGh5IHNlY3JldAo="))
+        assertThat(send("PUT backup/schedule "
+                                + FRESH.replace("YW5vdGhlciBsb25nIHNlY3JldA==", "YSBsZW5ndGh5IHNlY3JldAo="))
                         .text())
                 .contains("an intruder may know it");
         call("PUT backup/schedule " + FRESH);

@@ -95,8 +95,7 @@ public final class Holders {
         holder.permissions()
                 .inline()
                 .forEach((name, document) -> granted.computeIfAbsent(
-                        holder.id() + '/' + name,
-                        id -> parse(id, document, nameOfInline(holder, name))));
+                        holder.id() + '/' + name, id -> parse(id, document, nameOfInline(holder, name))));
         holder.permissions().attached().forEach(id -> granted.computeIfAbsent(id, this::managed));
     }
 
@@ -111,7 +110,8 @@ public final class Holders {
     public Optional<Inline> findInline(IdentityPolicy policy) {
         for (Entity entity : entities.values()) {
             if (entity instanceof PolicyHolder holder) {
-                for (Map.Entry<String, String> inline : holder.permissions().inline().entrySet()) {
+                for (Map.Entry<String, String> inline :
+                        holder.permissions().inline().entrySet()) {
                     if (nameOfInline(holder, inline.getKey()).equals(policy.name())
                             && inline.getValue().equals(policy.text())) {
                         return Optional.of(new Inline(holder, inline.getKey()));

@@ -92,9 +92,9 @@ public final class ClassMover implements Step {
         Pace pace = new Pace(metadata::routedCalls, Ticker.SYSTEM);
         Signal uploading = new Signal();
         Signal.Listening _ = rewrites.tiers.classes().assignments().listen(() -> {
-rounds.expectMore();
-uploading.raise();
-});
+            rounds.expectMore();
+            uploading.raise();
+        });
         // A move to a remote mostly waits. Only a move to the cluster's own disks competes with the clients.
         return rounds.job(JobKind.TIER_MOVES, this)
                 .wokenBy(uploading)

@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.UUID;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -112,7 +111,12 @@ class ReadAheadTest extends ObjectDataFixture {
             content[i] &= 0x1F;
         }
         try (StoredBody stored = uploads.write(
-                bucket(), "k", body(content, 70_001), piece -> {}, encrypted ? wrappingKey.sealer(new SecureRandom(), null) : null, compressed)) {
+                bucket(),
+                "k",
+                body(content, 70_001),
+                piece -> {},
+                encrypted ? wrappingKey.sealer(new SecureRandom(), null) : null,
+                compressed)) {
             slices = stored.commit(() -> ((Payload.Extents) stored.payload()).slices());
         }
     }
@@ -375,8 +379,8 @@ class ReadAheadTest extends ObjectDataFixture {
 
     @ParameterizedTest
     @CsvSource({"own,false,true", "none,false,false", "own,true,false", "renewed,false,false", "customer,false,false"})
-    void onlyAnExtentThatIsWhollyUnderASecretKeyMayTravelWithoutTls(
-            String key, boolean packed, boolean isCiphertext) throws Exception {
+    void onlyAnExtentThatIsWhollyUnderASecretKeyMayTravelWithoutTls(String key, boolean packed, boolean isCiphertext)
+            throws Exception {
         boolean sealed = !key.equals("none");
         boolean renewed = key.equals("renewed");
         encrypted = sealed;

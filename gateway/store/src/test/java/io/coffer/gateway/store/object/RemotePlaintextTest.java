@@ -114,7 +114,9 @@ class RemotePlaintextTest extends PlaintextFixture {
         transition("k", cold);
         finish(mover);
 
-        assertThat(store.bytesRead.sum()).as("a second pass verifies the encryption").isGreaterThanOrEqualTo(2L * length);
+        assertThat(store.bytesRead.sum())
+                .as("a second pass verifies the encryption")
+                .isGreaterThanOrEqualTo(2L * length);
         assertThat(volumes(head("k"))).containsExactly(cold.id());
         assertThat(store.chunks()).as("it needs no space on the drives").isEqualTo(chunks);
         assertNoRemotePlaintext(bytes);

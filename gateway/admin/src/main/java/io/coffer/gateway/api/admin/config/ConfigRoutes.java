@@ -164,11 +164,12 @@ public final class ConfigRoutes {
         if (isEmpty(change)) {
             throw AdminException.invalid("give 'set' or 'unset'");
         }
-        return run(() -> settings.change(change, request.caller().identity().principal().arn(), changes -> {
-            // The change fails if any setting changes from here on.
-            request.expectedRevision().require(revisionOfSections(change));
-            protect(request, changes);
-        }));
+        return run(() ->
+                settings.change(change, request.caller().identity().principal().arn(), changes -> {
+                    // The change fails if any setting changes from here on.
+                    request.expectedRevision().require(revisionOfSections(change));
+                    protect(request, changes);
+                }));
     }
 
     /** It is none unless a section in which the change sets a value has stored values already. */

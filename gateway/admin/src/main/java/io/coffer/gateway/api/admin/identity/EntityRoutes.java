@@ -41,7 +41,8 @@ final class EntityRoutes {
 
     private EntityRoutes() {}
 
-    static List<Route> of(AdminParts parts, AdminScopeCheck reach, Federation federation, Supplier<KnownActions> known) {
+    static List<Route> of(
+            AdminParts parts, AdminScopeCheck reach, Federation federation, Supplier<KnownActions> known) {
         NamedEntities named = new NamedEntities(parts, reach);
         PolicyOperations policies = new PolicyOperations(parts, named);
         InlinePolicyOperations inline = new InlinePolicyOperations(parts, named);
@@ -259,7 +260,9 @@ final class EntityRoutes {
                                 "Checks the document of a policy without storing it, and names its first fault or its unknown actions.")
                         .changingNothing()
                         .body(DOCUMENT, Field.flag("trust", "Checks it as the trust policy of a role."))
-                        .answers(EntityJson.CheckedPolicy.class, request -> PolicyOperations.check(request, known.get())),
+                        .answers(
+                                EntityJson.CheckedPolicy.class,
+                                request -> PolicyOperations.check(request, known.get())),
                 route(
                                 "CreatePolicy",
                                 "POST" + IN + "policies",

@@ -16,7 +16,11 @@ public final class IdentityRoutes {
     private IdentityRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts, AdminScopeCheck reach, Federation federation, BrowserSessions browsers, Supplier<KnownActions> known) {
+            AdminParts parts,
+            AdminScopeCheck reach,
+            Federation federation,
+            BrowserSessions browsers,
+            Supplier<KnownActions> known) {
         return Stream.of(
                         new PasswordRoutes(parts, reach, browsers).routes(),
                         new SecondFactorRoutes(parts, reach, browsers).routes(),

@@ -79,7 +79,12 @@ final class PolicyOperations {
             } else {
                 EntityLimits.checkPolicy(document);
             }
-            return new EntityJson.CheckedPolicy(true, "", known.hints(document).stream().map(request.language()::sentences).toList());
+            return new EntityJson.CheckedPolicy(
+                    true,
+                    "",
+                    known.hints(document).stream()
+                            .map(request.language()::sentences)
+                            .toList());
         } catch (RequestException e) {
             return new EntityJson.CheckedPolicy(false, String.valueOf(e.getMessage()), List.of());
         }

@@ -60,7 +60,8 @@ final class InspectionOperations {
 
     AuditPage searchAudit(AdminRequest request) throws AdminException, RequestException {
         long now = clock.millis();
-        long since = Times.past("since", request.parameter("since").strip(), now).orElse(0);
+        long since =
+                Times.past("since", request.parameter("since").strip(), now).orElse(0);
         Set<Series> series =
                 request.choice("series", Series.class).map(EnumSet::of).orElse(EnumSet.allOf(Series.class));
         String tenant = "";

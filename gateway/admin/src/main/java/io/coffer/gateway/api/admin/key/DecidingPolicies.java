@@ -1,7 +1,6 @@
 package io.coffer.gateway.api.admin.key;
 
 import io.coffer.common.metadata.account.Account;
-import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
@@ -35,9 +34,11 @@ final class DecidingPolicies {
     record DecidingPolicy(
             PolicyKind kind,
 
-            @Meaning("The name of the policy, or of its bucket.") String name,
+            @Meaning("The name of the policy, or of its bucket.")
+            String name,
 
-            @Meaning("The sender's account; empty for a bucket's policy.") String account,
+            @Meaning("The sender's account; empty for a bucket's policy.")
+            String account,
 
             @Meaning("user, group or role; empty for an account's root, a managed policy and a bucket's policy.")
             String holderKind,
@@ -58,7 +59,8 @@ final class DecidingPolicies {
         if (lacking == Match.Source.IDENTITY) {
             found.add(ofSender(PolicyKind.ALL, subject));
         } else if (lacking != null) {
-            locate(lacking, subject.rights().policies(lacking).getFirst(), subject).ifPresent(found::add);
+            locate(lacking, subject.rights().policies(lacking).getFirst(), subject)
+                    .ifPresent(found::add);
         } else if (verdict.outcome() == Verdict.Outcome.IMPLICIT_DENY && !bucket.isEmpty()) {
             found.add(ofBucket(bucket));
         }

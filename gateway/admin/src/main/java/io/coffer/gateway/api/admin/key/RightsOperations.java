@@ -117,7 +117,9 @@ final class RightsOperations {
     /** S3 decides an action on a bucket without any key, and an operation on objects for each key. */
     private Resource target(String asked, String action, Resource.InS3 typed) throws AdminException {
         S3Actions.Scope scope = S3Actions.scope(action);
-        if (scope == S3Actions.Scope.OBJECT && typed.key() == null && !known.get().isAction(asked)) {
+        if (scope == S3Actions.Scope.OBJECT
+                && typed.key() == null
+                && !known.get().isAction(asked)) {
             throw AdminException.invalid(asked + " is decided for each object: give the resource as BUCKET/KEY");
         }
         return scope == S3Actions.Scope.BUCKET ? new Resource.InS3(typed.bucket(), null) : typed;
@@ -182,7 +184,11 @@ final class RightsOperations {
                 action,
                 typed.arn(),
                 request.language().sentences(note.strip()),
-                deciding.of(verdict, subject, bucketName, policy -> Evaluator.simulate(
+                deciding.of(
+                        verdict,
+                        subject,
+                        bucketName,
+                        policy -> Evaluator.simulate(
                                 who, Rights.granted(List.of(policy)), action, decided, facts, null, owner)));
     }
 
@@ -201,8 +207,9 @@ final class RightsOperations {
         List<String> actions = known.get().meantBy(typed);
         // A wildcard would allow an unknown action, although the request that was meant may be denied.
         if (actions.isEmpty()) {
-            throw AdminException.invalid("'%s' is neither an action nor an operation of S3; the nearest known action is %s"
-                    .formatted(typed, known.get().nearest(typed)));
+            throw AdminException.invalid(
+                    "'%s' is neither an action nor an operation of S3; the nearest known action is %s"
+                            .formatted(typed, known.get().nearest(typed)));
         }
         return actions;
     }

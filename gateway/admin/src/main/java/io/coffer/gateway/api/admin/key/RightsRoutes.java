@@ -29,14 +29,19 @@ public final class RightsRoutes {
                                 "Shows whether a request would be allowed, and the deciding policy. Users may ask about themselves and their keys.")
                         .changingNothing()
                         .body(
-                                Field.name("action", "An action such as s3:GetObject, or an operation of S3 such as HeadObject.").needed(),
+                                Field.name(
+                                                "action",
+                                                "An action such as s3:GetObject, or an operation of S3 such as HeadObject.")
+                                        .needed(),
                                 Field.name("resource", "An ARN, BUCKET, BUCKET/KEY, or *.")
                                         .needed(),
                                 Field.text(
                                         "accessKey",
                                         "Evaluates the request for the holder of this key. Default: the caller."),
                                 Field.name("account", "Evaluates the request for this account, or its user or role."),
-                                Field.name("user", "Evaluates the request for this user, which may be given as NAME@ACCOUNT or an ARN."),
+                                Field.name(
+                                        "user",
+                                        "Evaluates the request for this user, which may be given as NAME@ACCOUNT or an ARN."),
                                 Field.name("role", "Evaluates the request for a session of this role."),
                                 Field.texts("context", "Values for conditions by their keys, such as aws:SourceIp."))
                         .answers(RightsOperations.Explanation.class, rights::explain));

@@ -137,11 +137,7 @@ final class Subjects {
         } else if (owned.hasExpired(clock.millis())) {
             barred = "the key expired at " + Times.text(owned.key().expiresMillis());
         }
-        return new Subject(
-                holders.principal(owned.user(), Map.of()),
-                owned.rights(holders),
-                barred,
-                owned.account());
+        return new Subject(holders.principal(owned.user(), Map.of()), owned.rights(holders), barred, owned.account());
     }
 
     private Holders holders(Account account, @Nullable User user) throws RequestException {

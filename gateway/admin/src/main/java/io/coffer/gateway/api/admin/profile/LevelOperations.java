@@ -109,8 +109,7 @@ final class LevelOperations {
         }
     }
 
-    private LevelSwitches apply(
-            AdminRequest request, Holder holder, ProfileChanges writer, UnaryOperator<Layer> change)
+    private LevelSwitches apply(AdminRequest request, Holder holder, ProfileChanges writer, UnaryOperator<Layer> change)
             throws RequestException {
         Switches before = changes.show(holder).switches();
         ProfileChanges checked = writer.checkedBy(request.check());

@@ -79,7 +79,9 @@ public final class OpenApi {
         }
         if (route.takesRevision()) {
             parameter(operation, ExpectedRevision.HEADER, "header", false)
-                    .put("description", "The revision to replace, or none. 412 PreconditionFailed if another is stored.")
+                    .put(
+                            "description",
+                            "The revision to replace, or none. 412 PreconditionFailed if another is stored.")
                     .set("schema", Schemas.typed("string"));
         }
         if (!route.body().isEmpty()) {

@@ -33,7 +33,8 @@ record DefaultClassCodec(NewObjectClasses classes, BucketService changes)
         if (!StorageClasses.isLabel(asked.name())) {
             classes.catalog().require(bucket, asked.name());
         }
-        changes.store(bucket, DocumentKind.DEFAULT_STORAGE_CLASS, asked.toXml(), ExpectedRevision.of(request.headers()));
+        changes.store(
+                bucket, DocumentKind.DEFAULT_STORAGE_CLASS, asked.toXml(), ExpectedRevision.of(request.headers()));
     }
 
     @Override

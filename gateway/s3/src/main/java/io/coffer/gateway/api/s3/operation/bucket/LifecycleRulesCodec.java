@@ -61,7 +61,8 @@ record LifecycleRulesCodec(
             }
             classes.require(bucket, name);
         }
-        changes.store(bucket, DocumentKind.LIFECYCLE, LifecycleDocument.write(asked), ExpectedRevision.of(request.headers()));
+        changes.store(
+                bucket, DocumentKind.LIFECYCLE, LifecycleDocument.write(asked), ExpectedRevision.of(request.headers()));
     }
 
     private static boolean removesCurrentVersions(LifecycleRule rule) {
