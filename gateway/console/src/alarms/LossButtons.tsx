@@ -6,8 +6,9 @@ import { Acknowledge } from "../recovery/Acknowledge";
 import { RestoreDialog } from "../recovery/RestoreDialog";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
+import { useDialog } from "../ui/useDialog";
 import { partsOf } from "./attack";
 import { t } from "./texts";
 

@@ -4,9 +4,10 @@ import { admin, answer, type Schema } from "../api/admin";
 import { sentence } from "../language/format";
 import { useSession } from "../session/useSession";
 import { Snippet } from "../ui/Command";
-import { Dialog, FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
+import { Dialog, FormDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 import { Facts, State, Time } from "../ui/values";
 import { t } from "./texts";
 

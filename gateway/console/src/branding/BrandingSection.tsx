@@ -1,10 +1,10 @@
 import { Button, ColorSwatch, Group } from "@mantine/core";
 import { NONE, type Revised, replacing, undoing } from "../api/revisions";
 import { useSession } from "../session/useSession";
-import { useDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
+import { useDialog } from "../ui/useDialog";
 import { Facts } from "../ui/values";
 import { BrandingDialog, type BrandingProps, LogoImage, saveBranding } from "./BrandingDialog";
 import { HostsDialog } from "./HostsDialog";

@@ -8,11 +8,12 @@ import { Warning } from "../bucket-settings/fields";
 import { shell } from "../ui/Command";
 import { bytesColumn, stateColumn, textColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
+import { useDialog } from "../ui/useDialog";
 import { t } from "./texts";
 
 type Upload = Schema["UnfinishedUpload"];

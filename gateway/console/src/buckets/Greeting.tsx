@@ -8,8 +8,8 @@ import { CreateKeyButton } from "../keys/CreateKeyButton";
 
 import { useOwnKeys } from "../keys/useOwnKeys";
 import { usePermissions } from "../session/usePermissions";
-import { useDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
+import { useDialog } from "../ui/useDialog";
 import CreateBucket from "./CreateBucket";
 import { t } from "./texts";
 import { type Bucket, bucketAddress } from "./useBuckets";

@@ -8,11 +8,12 @@ import { t as system } from "../system/texts";
 import { shell } from "../ui/Command";
 import { stateColumn, textColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Page } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
+import { useDialog } from "../ui/useDialog";
 import { DomainDialog } from "./DomainDialog";
 import { t } from "./texts";
 

@@ -3,9 +3,10 @@ import { admin, type Schema, useAdmin } from "../api/admin";
 import { usePermissions } from "../session/usePermissions";
 
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { act } from "../ui/notices";
 import { Section } from "../ui/Page";
+import { useDialog } from "../ui/useDialog";
 import { t } from "./texts";
 
 type State = Schema["BucketPartitions"]["automaticCuts"];

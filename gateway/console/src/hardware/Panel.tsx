@@ -2,11 +2,9 @@ import { Drawer, Stack } from "@mantine/core";
 import { useFocusReturn } from "@mantine/hooks";
 import { CircleOff } from "lucide-react";
 import { useSearchParams } from "react-router";
-
-import { useDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
-
 import { common } from "../ui/texts";
+import { useDialog } from "../ui/useDialog";
 import { DiskDetails } from "./DiskDetails";
 import { HostDetails } from "./HostDetails";
 import { diskName, type Host, type Inventory } from "./inventory";

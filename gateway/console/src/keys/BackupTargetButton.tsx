@@ -3,7 +3,7 @@ import { lazy, Suspense } from "react";
 import { t } from "../buckets/texts";
 import { usePermissions } from "../session/usePermissions";
 import { useSession } from "../session/useSession";
-import { useDialog, useRequestedAction } from "../ui/Dialog";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 
 const BackupTarget = lazy(() => import("./BackupTarget"));
 

@@ -1,7 +1,7 @@
 import { Button } from "@mantine/core";
 import { Plus } from "lucide-react";
 import { lazy, Suspense } from "react";
-import { useDialog } from "../ui/Dialog";
+import { useDialog } from "../ui/useDialog";
 import type { Props } from "./CreateKey";
 import { t } from "./texts";
 import { useMayForKeys } from "./useOwnKeys";

@@ -1,7 +1,7 @@
 import { KeyRound } from "lucide-react";
-import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Page } from "../ui/Page";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 import Connect from "./Connect";
 import CreateKey from "./CreateKey";
 import { CreateKeyButton } from "./CreateKeyButton";

@@ -5,12 +5,12 @@ import { accountPage, bucketLimitsPage, pageOf, tenantPage } from "../people/ent
 import { CreateButton } from "../people/parts";
 import { textColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
-import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Fill } from "../ui/Fill";
 import { Page } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 import { useParameter } from "../ui/useParameter";
 import { AddLimits, useLevels } from "./AddLimits";
 import { LoadAndEditLimits, RemoveLimits } from "./dialogs";

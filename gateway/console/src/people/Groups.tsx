@@ -7,12 +7,13 @@ import { count } from "../language/format";
 import { useSession } from "../session/useSession";
 import { numberColumn, textColumn } from "../ui/columns";
 import { DataTable } from "../ui/DataTable";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
+import { useDialog } from "../ui/useDialog";
 import { useForm } from "../ui/useForm";
 import { Facts, Time } from "../ui/values";
 import { attach, create, join, leave } from "./changes";
@@ -124,6 +125,7 @@ function Members({ group, open }: { group: Entity<"group">; open: Open }) {
       kind="user"
       account={account}
       change={(user) => join(account, name, user)}
+      mayBePresent={(user) => !!rows.loadMore || (rows.items?.some((member) => member.name === user) ?? true)}
       onClose={close}
     />
   );

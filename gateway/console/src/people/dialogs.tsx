@@ -93,13 +93,15 @@ interface AddProps {
   kind: Kind;
   account: string;
   change: (name: string) => Change;
+  /** Whether a name may have been there before the dialog. A retry then never takes it away. */
+  mayBePresent: (name: string) => boolean;
   onClose: () => void;
 }
 
 /** Makes the same change for each of the chosen users, groups or policies. */
-export function AddDialog({ title, kind, account, change, onClose }: AddProps) {
+export function AddDialog({ title, kind, account, change, mayBePresent, onClose }: AddProps) {
   const [names, setNames] = useState<string[]>([]);
-  const changes = names.map(change);
+  const changes = names.map((name) => (mayBePresent(name) ? { ...change(name), revert: undefined } : change(name)));
   const { form } = useChanges(changes);
   return (
     <FormDialog title={title} submit={t.add} disabled={names.length === 0} onClose={onClose} {...form}>

@@ -7,7 +7,6 @@ import { type Condition, NONE, undoing } from "../api/revisions";
 import { known, nothingFound, SectionButton } from "../people/parts";
 import { useSession } from "../session/useSession";
 import { DataTable } from "../ui/DataTable";
-import { useDialog, useRequestedAction } from "../ui/Dialog";
 import { Empty } from "../ui/Empty";
 import { Loaded } from "../ui/Loaded";
 import { act } from "../ui/notices";
@@ -15,6 +14,7 @@ import { Section } from "../ui/Page";
 import { Prose } from "../ui/Prose";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 import { ChooseProfile, EditSetting } from "./LevelDialogs";
 import {
   accepts,

@@ -3,8 +3,9 @@ import { admin, answer } from "../api/admin";
 import { relativeTime } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
+import { useDialog } from "../ui/useDialog";
 import { about } from "./queries";
 import { t } from "./texts";
 

@@ -4,7 +4,7 @@ import { type Schema, useAdmin } from "../api/admin";
 import { visible } from "../explorer/names";
 import { sentence } from "../language/format";
 import { stateColumn, textColumn } from "../ui/columns";
-import { useDialog } from "../ui/Dialog";
+import { useDialog } from "../ui/useDialog";
 import { State, Time, type Tone } from "../ui/values";
 import { t } from "./texts";
 

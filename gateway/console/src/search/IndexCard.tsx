@@ -5,9 +5,10 @@ import { OnOff } from "../bucket-settings/SettingCard";
 import { useBucket } from "../buckets/useBucket";
 import { usePermissions } from "../session/usePermissions";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 import { t } from "./texts";
 
 const INDEX = "/v1/buckets/{bucket}/search-index";

@@ -2,8 +2,9 @@ import { Button, Text } from "@mantine/core";
 import { admin, answer } from "../api/admin";
 import { relativeTime } from "../language/format";
 import { useSession } from "../session/useSession";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
+import { useDialog } from "../ui/useDialog";
 import { t } from "./texts";
 
 async function acknowledge() {

@@ -2,7 +2,8 @@ import { Text } from "@mantine/core";
 import { admin } from "../api/admin";
 import { TASKS } from "../palette/tasks";
 import { useSession } from "../session/useSession";
-import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 import { t } from "./texts";
 
 /** The dialog of the task that bounds the space of all backup targets. */

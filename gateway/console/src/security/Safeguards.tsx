@@ -5,10 +5,11 @@ import { durationArgument } from "../language/durations";
 import { useSession } from "../session/useSession";
 import { DURATION, DurationInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 import { Facts, State } from "../ui/values";
 import { t } from "./texts";
 

@@ -6,10 +6,11 @@ import { usePermissions } from "../session/usePermissions";
 import { Snippet, shell } from "../ui/Command";
 import { textColumn, timeColumn } from "../ui/columns";
 import { type Column, DataTable } from "../ui/DataTable";
-import { Dialog, FormDialog, useDialog } from "../ui/Dialog";
+import { Dialog, FormDialog } from "../ui/Dialog";
 import { Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
+import { useDialog } from "../ui/useDialog";
 import { t } from "./texts";
 
 const KEYS = "/v1/buckets/{bucket}/delivery/keys";

@@ -3,7 +3,7 @@ import { Check, ChevronDown, CircleUser } from "lucide-react";
 import { chooseLanguage, type Language, language, languages } from "../language/catalogue";
 import { SessionItems } from "../session/SessionItems";
 import { useSession } from "../session/useSession";
-import { useDialog } from "../ui/Dialog";
+import { useDialog } from "../ui/useDialog";
 import { t } from "./texts";
 
 export function PersonMenu() {

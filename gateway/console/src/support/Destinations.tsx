@@ -7,9 +7,9 @@ import { useSession } from "../session/useSession";
 import { isFixed, SettingsDialog, subjectOf } from "../system/SettingsDialog";
 import { useSectionTask } from "../system/useSectionTask";
 import { sentenceColumn, textColumn, timeColumn } from "../ui/columns";
-import { useDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
 import { act } from "../ui/notices";
+import { useDialog } from "../ui/useDialog";
 import { t } from "./texts";
 
 async function sendTest() {

@@ -7,9 +7,10 @@ import { useSession } from "../session/useSession";
 import { DurationInput } from "../ui/amountInputs";
 import { shell } from "../ui/Command";
 import { sentenceColumn, textColumn, timeColumn } from "../ui/columns";
-import { FormDialog, useDialog, useRequestedAction } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { ListSection } from "../ui/ListSection";
 import { act } from "../ui/notices";
+import { useDialog, useRequestedAction } from "../ui/useDialog";
 import { useForm } from "../ui/useForm";
 import { t } from "./texts";
 

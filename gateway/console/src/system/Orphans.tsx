@@ -3,10 +3,11 @@ import { admin, type Schema, useAdmin } from "../api/admin";
 import { bytes } from "../language/format";
 import { useSession } from "../session/useSession";
 import { shell } from "../ui/Command";
-import { FormDialog, useDialog } from "../ui/Dialog";
+import { FormDialog } from "../ui/Dialog";
 import { Failure } from "../ui/Failure";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
+import { useDialog } from "../ui/useDialog";
 import { State } from "../ui/values";
 import { t } from "./texts";
 

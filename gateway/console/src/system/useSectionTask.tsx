@@ -1,9 +1,10 @@
 import { Anchor, Text } from "@mantine/core";
 import { useAdmin } from "../api/admin";
 import { useSession } from "../session/useSession";
-import { Dialog, type useDialog, useRequestedAction } from "../ui/Dialog";
+import { Dialog } from "../ui/Dialog";
 import { manualAt } from "../ui/manual";
 import { common } from "../ui/texts";
+import { type useDialog, useRequestedAction } from "../ui/useDialog";
 import { isFixed, obstacleOf, SettingsDialog, subjectOf } from "./SettingsDialog";
 
 /** Opens the form of a section for `?do=TASK`, or says why only the hosts can change it. */

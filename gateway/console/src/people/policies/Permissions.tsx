@@ -5,13 +5,14 @@ import { NONE, type Revised, replacing } from "../../api/revisions";
 import { useSession } from "../../session/useSession";
 import { textColumn } from "../../ui/columns";
 import { DataTable } from "../../ui/DataTable";
-import { Dialog, FormDialog, useRequestedAction } from "../../ui/Dialog";
+import { Dialog, FormDialog } from "../../ui/Dialog";
 import { JsonEditor } from "../../ui/JsonEditor";
 import { showFailure } from "../../ui/notices";
 import { Section } from "../../ui/Page";
 import { RevisedDialog } from "../../ui/RevisedDialog";
 import { menuColumn } from "../../ui/RowMenu";
 import { common } from "../../ui/texts";
+import { useRequestedAction } from "../../ui/useDialog";
 import { useParameter } from "../../ui/useParameter";
 import { Name } from "../../ui/values";
 import { attach, deleteInline, detach, putInline, setBoundary } from "../changes";
@@ -62,6 +63,7 @@ export function Permissions({ holder, shown, open }: Props) {
       kind="policy"
       account={account}
       change={(policy) => attach(holder, policy)}
+      mayBePresent={(policy) => shown.policies.includes(policy)}
       onClose={close}
     />
   );

@@ -6,11 +6,11 @@ import { SecondFactor } from "../../security/SecondFactor";
 import { useSession } from "../../session/useSession";
 import { textColumn } from "../../ui/columns";
 import { DataTable } from "../../ui/DataTable";
-import { useDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
 import { Section } from "../../ui/Page";
 import { menuColumn } from "../../ui/RowMenu";
 import { common } from "../../ui/texts";
+import { useDialog } from "../../ui/useDialog";
 import { Facts, Time } from "../../ui/values";
 import { join, leave } from "../changes";
 import { AddDialog, DeleteItem } from "../dialogs";
@@ -79,6 +79,7 @@ function GroupsOfUser({ user, groups, open }: { user: Entity<"user">; groups: st
       kind="group"
       account={account}
       change={(group) => join(account, group, name)}
+      mayBePresent={(group) => groups.includes(group)}
       onClose={close}
     />
   );

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
@@ -192,7 +193,7 @@ final class FormChecks {
             require(held.isEmpty(), place, "closing the dialog sends a change");
             dropChanges();
         }
-        page.waitForFunction("document.activeElement !== document.body");
+        expect(() -> count("body :focus") > 0, place, "the focus is lost");
         page.locator(".mantine-Notification-root [aria-label=Close]")
                 .evaluateAll("all => all.forEach(each => each.click())");
         page.waitForCondition(() -> count(".mantine-Notification-root") == 0);
@@ -218,13 +219,20 @@ final class FormChecks {
             return;
         }
         sent.add(place);
-        if (count(".dialog-buttons") > 0) {
-            require(
-                    count(".dialog-buttons:not([data-stoppable]) button:enabled") == 0,
-                    place,
-                    "it can be cancelled halfway");
-        }
+        expect(
+                () -> count(".dialog-buttons:not([data-stoppable]) button:enabled") == 0,
+                place,
+                "it can be cancelled halfway");
         failChange(place);
+    }
+
+    /** Like {@link #require}, for a condition that the page may need a moment for. */
+    private void expect(BooleanSupplier condition, String place, String otherwise) {
+        try {
+            page.waitForCondition(condition);
+        } catch (TimeoutError _) {
+            fault(place, otherwise);
+        }
     }
 
     /** Fills the fields that a form needs. If that is not enough, it fills all empty ones. */
@@ -261,14 +269,11 @@ final class FormChecks {
                 .map(request -> request.method() + " " + request.url() + " " + request.postData())
                 .toList();
         require(Set.copyOf(calls).size() == calls.size(), place, "sent twice: " + calls);
-        try {
-            page.waitForCondition(() -> {
-                dropChanges();
-                return count(FAILURE) > 0;
-            });
-        } catch (TimeoutError _) {
-            fault(place, "no failure is shown for " + calls);
-        }
+        BooleanSupplier isReported = () -> {
+            dropChanges();
+            return count(FAILURE) > 0;
+        };
+        expect(isReported, place, "no failure is shown for " + calls);
         require(count(SUCCESS) == 0, place, "a failed change is reported as a success");
         settle();
         dropChanges();

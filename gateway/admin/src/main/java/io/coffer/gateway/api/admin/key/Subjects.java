@@ -105,7 +105,7 @@ final class Subjects {
         }
     }
 
-    /** @param name of a user or role, or {@code ROLE/SESSION}. The account's root has the account's name, or none */
+    /** @param name the name of a user or role, or {@code ROLE/SESSION}. The account's root has the account's name, or none */
     private Subject inAccount(AdminRequest request, Account account, String name, boolean isRole)
             throws RequestException {
         String action = request.route().access().action();
