@@ -69,6 +69,8 @@ test("a moment is read in every form in which it is shown", () => {
     }
     for (const text of ["2027-01-09T15:04:05Z", "2027-01-09 16:04:05+01:00", " 2027-1-9 15:04:05 UTC "])
       assert.equal(parseMoment(text, "en"), Date.UTC(2027, 0, 9, 15, 4, 5), text);
+    assert.equal(parseMoment("09.01.2027 15:04", "de-DE"), +new Date(2027, 0, 9, 15, 4));
+    assert.equal(parseMoment("in 2 weeks", "en", 0), 14 * 86_400_000);
     assert.equal(parseMoment("2027-01-09 15:04", "en"), +new Date(2027, 0, 9, 15, 4));
     for (const text of ["", "2027", "2027-02-30", "2027-01-09 25:00", "1/2/2027", "2027-01-09 15:04 XYZ"])
       assert.equal(parseMoment(text, "en"), Number.NaN, text);

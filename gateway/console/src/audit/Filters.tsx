@@ -93,7 +93,7 @@ export function Filters({ withStrangers }: { withStrangers: boolean }) {
             <FilterInput key={name} name={name} label={label} read={FILTERS[name as keyof typeof FIELDS]} />
           ))}
           <MomentParameter name="since" label={t.since} />
-          <MomentParameter name="until" label={t.until} />
+          <MomentParameter name="until" label={t.until} isEnd />
         </SimpleGrid>
       )}
     </>

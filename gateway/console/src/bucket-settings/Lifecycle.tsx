@@ -110,7 +110,7 @@ function RuleForm({ value: rule, onChange }: Fields<Rule>) {
       )}
       <Divider />
       <ExpirationFields value={rule.Expiration} onChange={(Expiration) => set({ Expiration })} />
-      <SimpleGrid cols={2} style={{ alignItems: "end" }}>
+      <SimpleGrid cols={2}>
         <CountInput
           label={t.noncurrentDays}
           value={noncurrent?.NoncurrentDays}
@@ -156,7 +156,7 @@ function ExpirationFields({ value, onChange }: Fields<Expiration | undefined>) {
   const kind = kindOf(value);
   return (
     <>
-      <SimpleGrid cols={2} style={{ alignItems: "end" }}>
+      <SimpleGrid cols={2}>
         <SelectField
           label={t.expiration}
           choices={{ never: t.never, days: t.afterDays, date: t.onDate, markers: t.onlyMarkers }}

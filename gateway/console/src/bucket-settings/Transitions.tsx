@@ -18,7 +18,7 @@ export function TransitionFields({
       {[...value.entries()].map(([index, transition]) => {
         const set = (changes: Transition) => replace(value.with(index, { ...transition, ...changes }));
         return (
-          <Group key={index} align="end" wrap="nowrap">
+          <Group key={index} className="field-row" wrap="nowrap">
             {!transition.Date && (
               <CountInput
                 label={current ? t.moveDays : t.moveNoncurrentDays}

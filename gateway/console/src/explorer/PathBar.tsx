@@ -54,6 +54,7 @@ export function PathForm({ bucket, prefix, onClose }: Props & { onClose?: () => 
     <Group component="form" align="flex-start" gap="xs" wrap="nowrap" flex={onClose && "1 1 260px"} onSubmit={go}>
       <KeyInput
         bucket={top}
+        takesTop
         flex={1}
         size="xs"
         aria-label={t.path}

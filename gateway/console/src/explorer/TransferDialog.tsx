@@ -85,6 +85,7 @@ export function TransferDialog({ bucket, prefix, entries, move, onMoved, onClose
     >
       <KeyInput
         bucket={toBucket}
+        takesTop
         label={single ? t.newPath : t.targetFolder}
         description={file ? t.newPathHint : t.targetFolderHint}
         error={nameless ? t.leadingSlash : impossible && !unchanged && t.intoItself}

@@ -1,7 +1,7 @@
 const MINUTE = 60_000;
 const ISO =
   /^(?<year>\d{4})-(?<month>\d\d?)-(?<day>\d\d?)(?:[t ](?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>\d\d(?:\.\d+)?))? ?(?<timeZoneName>\S+)?)?$/;
-const RELATIVE_UNITS = { day: 1440 * MINUTE, hour: 60 * MINUTE, minute: MINUTE, second: 1000 };
+const RELATIVE_UNITS = { day: 1440 * MINUTE, week: 10_080 * MINUTE, hour: 60 * MINUTE, minute: MINUTE, second: 1000 };
 
 /** The forms in which the console shows a moment. */
 export const STYLES = {
@@ -26,7 +26,7 @@ function partsIn(text: string, format: Intl.DateTimeFormat): Parts | undefined {
     .formatToParts(0)
     .map(({ type, value }) =>
       type === "literal"
-        ? plain(value).replace(/[^\p{L}]/gu, (sign) => (sign === " " ? " ?" : `\\${sign}`))
+        ? plain(value).replace(/[^\p{L}]/gu, (sign) => (sign === " " || sign === "," ? `${sign}?` : `\\${sign}`))
         : `(?<${type}>${PATTERNS[type] ?? "\\d\\d?"})`,
     );
   const parts = new RegExp(`^${pattern.join(" ?")}$`).exec(text)?.groups;

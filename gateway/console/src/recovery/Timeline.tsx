@@ -73,7 +73,7 @@ export function Timeline({ bucket, window, own }: { bucket: string; window: Reco
         </>
       }
     >
-      <Group gap="xs" align="flex-end">
+      <Group gap="xs" className="field-row">
         <MomentParameter name="at" label={t.moment} />
         {browse && (
           <Button disabled={disabled} onClick={ifReadable(() => browse(at))}>

@@ -103,7 +103,7 @@ export default function BucketSearch() {
           <SimpleGrid cols={{ base: 2, md: 4 }} spacing="sm" verticalSpacing="xs">
             <TextInput label={t.fields.tag} placeholder="colour=red, draft" {...form.text("tag")} />
             <TextInput label={t.fields.metadata} placeholder="author=Ann*" {...form.text("metadata")} />
-            <KeyInput bucket={bucket} label={t.fields.prefix} placeholder="2026/" {...form.value("prefix")} />
+            <KeyInput bucket={bucket} takesTop label={t.fields.prefix} placeholder="2026/" {...form.value("prefix")} />
             <NativeSelect
               label={t.order}
               data={Object.entries(t.orders).map(([value, label]) => ({ value, label }))}

@@ -19,31 +19,36 @@ export interface Notation<T> {
   explain: (value: T, text: string) => string;
   /** Says what to type instead. */
   remedy: string;
+  /** Whether a text of spaces is a value. Otherwise it is none. */
+  keepsSpaces?: boolean;
 }
 
 /**
  * A field that keeps every typed character, and shows below itself how it has understood them.
- * A text that it cannot read leaves the value as it is, and keeps the form from being sent. An empty field has the value undefined.
+ * A text that it cannot read gives the value back that it had before the typing, and keeps the form from being sent. An empty field has the value undefined.
  */
 export function ReadingInput<T extends string | number>(props: FieldProps<T | undefined> & { notation: Notation<T> }) {
   const { value, onChange, notation, error, ...rest } = props;
   const [typed, setTyped] = useState<{ text: string; value: T | undefined; wrong: boolean }>();
   const [focused, setFocused] = useState(false);
+  const [before, setBefore] = useState(value);
   const [refused, setRefused] = useState(false);
   // The value may also change elsewhere, and some forms store an empty field as 0.
   const current = focused || (typed?.value || undefined) === (value || undefined) ? typed : undefined;
   const text = current?.text ?? (value === undefined ? "" : notation.write(value));
+  const isEmpty = (typing: string) => (notation.keepsSpaces ? typing : typing.trim()) === "";
   const fault = current?.wrong ? notation.remedy : error || "";
-  const understood = value === undefined || text.trim() === "" ? "" : notation.explain(value, text);
+  const understood = value === undefined || isEmpty(text) ? "" : notation.explain(value, text);
   // A half-typed value is no mistake yet.
   const marked = fault !== "" && (refused || !focused || !current?.wrong);
   const type = (next: string) => {
-    const empty = next.trim() === "";
-    const read = empty ? undefined : notation.read(next);
-    const wrong = !empty && read === undefined;
-    setTyped({ text: next, value: wrong ? value : read, wrong });
+    const read = isEmpty(next) ? undefined : notation.read(next);
+    const wrong = !isEmpty(next) && read === undefined;
+    // The readable beginning of "3 weeks" must not remain as 3.
+    const meant = wrong ? before : read;
+    setTyped({ text: next, value: meant, wrong });
     setRefused(false);
-    if (!wrong) onChange(read);
+    if (!wrong || meant !== value) onChange(meant);
   };
   return (
     <TextInput
@@ -55,6 +60,7 @@ export function ReadingInput<T extends string | number>(props: FieldProps<T | un
       onChange={(event) => type(event.target.value)}
       onFocus={() => {
         setTyped(current);
+        setBefore(value);
         setFocused(true);
       }}
       onBlur={() => setFocused(false)}

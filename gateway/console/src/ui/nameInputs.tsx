@@ -11,10 +11,17 @@ export function TextReadingInput({ value, onChange, ...rest }: FieldProps<string
 const explainPath = (path: string, text: string) =>
   path === text && path === path.trim() ? "" : common.readAs(path.replace(/^ | $/g, "␣"));
 
+interface KeyProps extends FieldProps<string> {
+  bucket: string;
+  /** Whether a lone slash names the top of the bucket. Otherwise it is refused, because an empty prefix means every file. */
+  takesTop?: boolean;
+}
+
 /** A key or a prefix in a bucket. */
-export function KeyInput({ bucket, ...rest }: FieldProps<string> & { bucket: string }) {
-  const read = (text: string) => parseKey(text, bucket);
-  const notation = { kind: "key", read, write: keyText, explain: explainPath, remedy: common.otherBucket(bucket) };
+export function KeyInput({ bucket, takesTop, ...rest }: KeyProps) {
+  const read = (text: string) => (takesTop ? parseKey(text, bucket) : parseKey(text, bucket) || undefined);
+  const remedy = common.otherBucket(bucket);
+  const notation = { kind: "key", read, write: keyText, explain: explainPath, remedy, keepsSpaces: true };
   return <TextReadingInput {...rest} notation={notation} />;
 }
 

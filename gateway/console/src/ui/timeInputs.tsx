@@ -2,7 +2,8 @@ import { ActionIcon } from "@mantine/core";
 import { CalendarDays } from "lucide-react";
 import { useRef } from "react";
 import { locale } from "../language/catalogue";
-import { date, exactTime } from "../language/format";
+import { parseDuration } from "../language/durations";
+import { date, exactTime, relativeTime } from "../language/format";
 import { localText, parseMoment } from "../language/moments";
 import { clockChangeNote } from "./clockChange";
 import { TextReadingInput } from "./nameInputs";
@@ -21,10 +22,27 @@ const MOMENT: Notation<string> = {
     const moment = new Date(parseMoment(text, locale)).toJSON() ?? undefined;
     return moment && EXACT.test(text.trim()) ? text.trim() : moment;
   },
-  write: (moment) => (isMoment(moment) ? localText(new Date(moment)).replace("T", " ").replace(/:00$/, "") : moment),
+  write: (moment) => {
+    if (isMoment(moment)) return localText(new Date(moment)).replace("T", " ").replace(/:00$/, "");
+    // An address may have a period such as "1h" in the place of a moment.
+    const seconds = parseDuration(moment, locale);
+    return seconds ? relativeTime(Date.now() - seconds * 1000) : moment;
+  },
   explain: (moment, text) =>
     isMoment(moment) ? (clockChangeNote(text.trim().replace(" ", "T"), new Date(moment)) ?? exactTime(moment)) : "",
   remedy: common.notMoment,
+};
+
+/** The end of a period. A day without a time is a part of that period. */
+const END: Notation<string> = {
+  ...MOMENT,
+  read: (text) => {
+    const moment = MOMENT.read(text);
+    const local = localText(new Date(moment ?? ""));
+    return !text.includes(":") && local.endsWith("T00:00:00")
+      ? MOMENT.read(local.replace("T00:00:00", "T23:59:59"))
+      : moment;
+  },
 };
 
 const DAY: Notation<string> = {
@@ -64,18 +82,25 @@ function Calendar({ type, value, onPick }: { type: string; value: string; onPick
 }
 
 /** A moment, which is entered in the browser's zone unless it names another. The value is in ISO 8601 and UTC. */
-export function MomentInput(props: FieldProps<string>) {
+export function MomentInput({ isEnd, ...props }: FieldProps<string> & { isEnd?: boolean }) {
   const local = localText(new Date(props.value)).slice(0, 16);
   const calendar = (
     <Calendar type="datetime-local" value={local} onPick={(text) => props.onChange(MOMENT.read(text) ?? "")} />
   );
-  return <TextReadingInput placeholder={common.momentForm} rightSection={calendar} {...props} notation={MOMENT} />;
+  return (
+    <TextReadingInput
+      placeholder={common.momentForm}
+      rightSection={calendar}
+      {...props}
+      notation={isEnd ? END : MOMENT}
+    />
+  );
 }
 
 /** A moment that is kept in the page's address. */
-export function MomentParameter({ name, label }: { name: string; label: string }) {
+export function MomentParameter({ name, ...rest }: { name: string; label: string; isEnd?: boolean }) {
   const [moment, setMoment] = useParameter(name);
-  return <MomentInput label={label} value={moment} onChange={setMoment} />;
+  return <MomentInput {...rest} value={moment} onChange={setMoment} />;
 }
 
 /** A day of the calendar, whose value is such as "2027-01-31". The form says in which zone it counts. */

@@ -5,6 +5,7 @@ import io.coffer.common.time.WallClock;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -226,9 +227,22 @@ public final class BackupRepository {
         return now;
     }
 
-    /** The times at which backups last passed a verification, by their ids. */
-    public Map<String, Instant> lastVerified() throws IOException {
-        return new VerificationNotes(target).all();
+    /** The times at which backups last passed a verification, by their ids. Notes that cannot be read count as missing. */
+    public Map<String, Instant> lastVerified() {
+        try {
+            return new VerificationNotes(target).all();
+        } catch (IOException e) {
+            LOG.warn("cannot read when the backups in {} were verified: {}", target, e.getMessage());
+            return Map.of();
+        }
+    }
+
+    private void forgetVerifications(Collection<String> ids) {
+        try {
+            new VerificationNotes(target).forget(ids);
+        } catch (IOException e) {
+            LOG.warn("cannot remove the notes on deleted backups in {}: {}", target, e.getMessage());
+        }
     }
 
     /** @throws BackupException if there is no such backup, or it is damaged or of a newer release */
@@ -352,8 +366,8 @@ public final class BackupRepository {
     private void delete(List<String> ids, Lease lease) throws IOException {
         lease.require();
         target.delete(ids.stream().map(ClosingRecords::name).toList());
+        forgetVerifications(ids);
         try {
-            new VerificationNotes(target).forget(ids);
             new Sweep(target, environment, lease).removeUnused();
         } catch (BackupException e) {
             LOG.warn("cannot free the space of deleted backups in {}: {}", target, e.getMessage());

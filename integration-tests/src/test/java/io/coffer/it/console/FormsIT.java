@@ -13,6 +13,7 @@ import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,7 @@ final class FormsIT {
             console.field("Larger than").pressSequentially("10 MB");
             console.field("Delete current versions").selectOption("days");
             console.field("Days").pressSequentially("1.5");
+            assertThat(console.field("Document")).not().containsText(Pattern.compile("\"Days\": 1\\b"));
             console.button("Add rule").click();
             console.button("Save").click();
             assertThat(console.field("Days")).hasValue("1.5");

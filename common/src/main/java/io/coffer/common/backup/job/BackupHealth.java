@@ -18,6 +18,8 @@ public record BackupHealth(long lastMillis, boolean overdue, String problem) {
     /** How old a backup may be without a schedule: a daily one, with time to make it. */
     private static final Duration UNSCHEDULED_AGE = Duration.ofHours(26);
 
+    static final String LAST_ATTEMPT = "the last attempt failed: ";
+
     private static final String STOPPED = "the outside backups have stopped, because the secrets were renewed";
 
     /** Whether the backups need a new location and passphrase. */
@@ -56,7 +58,7 @@ public record BackupHealth(long lastMillis, boolean overdue, String problem) {
                 .map(BackupJob::progress)
                 .filter(last -> !last.problem().isEmpty())
                 .ifPresent(last -> problems.add(
-                        (last.state() == BackupJob.State.FAILED ? "the last attempt failed: " : "") + last.problem()));
+                        (last.state() == BackupJob.State.FAILED ? LAST_ATTEMPT : "") + last.problem()));
         return new BackupHealth(lastMillis, overdue, String.join("; ", problems));
     }
 }

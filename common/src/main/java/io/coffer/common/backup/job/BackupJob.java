@@ -38,7 +38,7 @@ public record BackupJob(
      * @param bytes how much of {@code totalBytes} is in the backup location
      * @param newBytes how much of it the location didn't have before
      * @param backup the id of the backup; empty until it is whole
-     * @param problem the failure, in a sentence; empty if there was none
+     * @param problem the failure, in a sentence; empty if there was none. An operator's job has that of the job before it until it ends
      */
     public record Progress(State state, long bytes, long totalBytes, long newBytes, String backup, String problem) {
         static final Progress WAITING = new Progress(State.WAITING, 0, 0, 0, "", "");
@@ -53,6 +53,10 @@ public record BackupJob(
 
         public Progress failed(String why) {
             return new Progress(State.FAILED, bytes, totalBytes, 0, "", why);
+        }
+
+        Progress withProblem(String text) {
+            return new Progress(state, bytes, totalBytes, newBytes, backup, text);
         }
 
         public boolean hasEnded() {

@@ -138,6 +138,11 @@ final class BackupOperationsTest extends AdminFixture {
         ok("POST", "/v1/backup/schedule/run", "");
         backups.report(job().number(), unopened, backups.agenda().isOfSchedule(job().order()));
         assertThat(status().toString()).contains("BACKUP_FAILED", "it is a file");
+
+        ok("POST", "/v1/backup", ORDER);
+        backups.report(job().number(), BackupJob.Progress.running(0, 0));
+        backups.report(job().number(), unopened);
+        assertThat(status().toString()).as("a later typing error").contains("BACKUP_FAILED");
     }
 
     @Test

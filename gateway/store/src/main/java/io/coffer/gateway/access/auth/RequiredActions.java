@@ -2,8 +2,10 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.WriteRequest;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.policy.S3Actions;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -22,6 +24,10 @@ final class RequiredActions {
         for (String action : question.actions()) {
             needed.add(question.versionId() == null ? action : S3Actions.onVersion(action));
         }
+        if (question.resource().equals(question.request().target())
+                && ExpectedRevision.of(question.request().headers()).isGiven()) {
+            needed.addAll(readingOf(needed));
+        }
         WriteRequest write = question.request().write();
         // A part carries none of this, and a copy's source is only read.
         boolean writes = needed.contains("s3:PutObject");
@@ -37,6 +43,14 @@ final class RequiredActions {
             needed.add("s3:BypassGovernanceRetention");
         }
         return needed;
+    }
+
+    /** The answer to a write with a revision confirms a guess of the stored document, so its sender must be allowed to read that. */
+    private static List<String> readingOf(Set<String> writes) {
+        return writes.stream()
+                .map(action -> action.replaceFirst("^s3:(Put|Delete)", "s3:Get"))
+                .filter(action -> S3Actions.scope(action) != null)
+                .toList();
     }
 
     private static void addWhatIsAskedFor(WriteRequest write, Set<String> needed) {

@@ -116,6 +116,9 @@ final class BackupOperations {
                         schedule.order().location(),
                         schedule.order().endpoint(),
                         schedule.order().node(),
+                        schedule.order().region(),
+                        schedule.order().accessKey(),
+                        schedule.order().authorities(),
                         Boolean.toString(schedule.order().key().isEmpty()),
                         schedule.every().toString(),
                         schedule.keep().last() + " " + schedule.keep().days())))
