@@ -16,11 +16,13 @@ export function useKeptFocus() {
     let last: HTMLElement | undefined;
     let regions: HTMLElement[] = [];
     let standIn: HTMLElement | undefined;
+    let wasUnusable = false;
     let timer: number | undefined;
     const note = ({ target }: FocusEvent) => {
       if (!(target instanceof HTMLElement) || target === standIn) return;
       last = target;
       standIn = undefined;
+      wasUnusable = false;
       regions = [...document.querySelectorAll<HTMLElement>(REGIONS)].filter((each) => each.contains(target)).reverse();
     };
     const repair = () => {
@@ -28,7 +30,7 @@ export function useKeptFocus() {
       const active = document.activeElement;
       if (!last) return;
       if (isUsable(last)) {
-        if (active === standIn) last.focus({ preventScroll: true });
+        if (wasUnusable && (active === standIn || active === document.body)) last.focus({ preventScroll: true });
       } else if (active === document.body || active === last) {
         const fallbacks = document.querySelectorAll<HTMLElement>("[role=dialog], main");
         standIn = regions.find(isUsable) ?? fallbacks[fallbacks.length - 1];
@@ -37,6 +39,7 @@ export function useKeptFocus() {
       }
     };
     const changes = new MutationObserver(() => {
+      wasUnusable ||= !!last && !isUsable(last);
       timer ??= window.setTimeout(repair, PATIENCE_MILLIS);
     });
     changes.observe(document.body, { subtree: true, childList: true, attributeFilter: ["disabled"] });
