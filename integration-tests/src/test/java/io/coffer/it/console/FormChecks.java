@@ -74,14 +74,12 @@ final class FormChecks {
     private final Page page;
     private final Set<Request> reading = new HashSet<>();
     private final List<Route> held = new ArrayList<>();
-    private boolean loadedScript;
 
     FormChecks(Console console) {
         page = console.page();
         page.onRequestFinished(reading::remove);
         page.onRequestFailed(reading::remove);
         page.onRequest(request -> {
-            loadedScript |= request.resourceType().equals("script");
             if (!changes(request)) {
                 reading.add(request);
             }
@@ -174,10 +172,9 @@ final class FormChecks {
 
     /** Presses a button twice, and checks the change or the dialog that follows. */
     void press(String place, Locator button) {
-        loadedScript = false;
         button.evaluate(DOUBLE_CLICK);
         settle();
-        if (loadedScript) {
+        if (held.isEmpty() && count("[role=dialog]") == 0) {
             // React shows a lazily loaded dialog with a timer of up to 300 ms, which runs before this later one.
             page.evaluate("() => new Promise(done => setTimeout(done, 300))");
             settle();
