@@ -180,14 +180,11 @@ final class S3RevisionsTest {
     void aRevisionNeedsThePermissionToReadItsDocument() {
         MemoryGateways.Client stranger = store.newAccount("stranger");
         owner.ok("PUT", "/logs/k", "bytes", "x-amz-tagging", "k=secret");
-        owner.ok(
-                "PUT",
-                "/logs?policy",
-                """
-                {"Statement": {"Effect": "Allow", "Principal": {"AWS": "%s"}, "Action": "s3:DeleteObjectTagging", "Resource": "arn:aws:s3:::logs/*"}}"""
-                        .formatted(stranger.account.id()));
+        owner.ok("PUT", "/logs?policy", """
+                {"Statement": {"Effect": "Allow", "Principal": {"AWS": "%s"}, "Action": "s3:DeleteObjectTagging", "Resource": "arn:aws:s3:::logs/*"}}""".formatted(stranger.account.id()));
 
-        assertThat(stranger.send("DELETE", "/logs/k?tagging", "", ExpectedRevision.HEADER, Revisions.NONE).status())
+        assertThat(stranger.send("DELETE", "/logs/k?tagging", "", ExpectedRevision.HEADER, Revisions.NONE)
+                        .status())
                 .isEqualTo(403);
         assertThat(stranger.send("DELETE", "/logs/k?tagging", "").status()).isEqualTo(204);
     }

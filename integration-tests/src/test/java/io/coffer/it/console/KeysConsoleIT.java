@@ -101,7 +101,8 @@ final class KeysConsoleIT {
             console.page().waitForResponse(response -> response.status() == 401, console.button("Rotate")::click);
             console.assertAccessible();
             assertThat(console.page().getByRole(AriaRole.DIALOG)).hasCount(1);
-            String secret = console.find(AriaRole.FIGURE, "Secret key").innerText().strip();
+            String secret =
+                    console.find(AriaRole.FIGURE, "Secret key").innerText().strip();
             console.button("Done").click();
 
             console.field("Access key").fill(account.accessKey());

@@ -131,7 +131,8 @@ final class PeopleIT {
         dean.field("Document").fill("{\"Statement\":{\"Effect\":\"Permit\",\"Action\":\"s3:*\",\"Resource\":\"*\"}}");
         assertThat(dean.find(AriaRole.STATUS, "")).containsText("Permit");
         dean.assertAccessible();
-        dean.field("Document").fill("{\"Statement\":{\"Effect\":\"Deny\",\"Action\":\"s3:GetObjekt\",\"Resource\":\"*\"}}");
+        dean.field("Document")
+                .fill("{\"Statement\":{\"Effect\":\"Deny\",\"Action\":\"s3:GetObjekt\",\"Resource\":\"*\"}}");
         assertThat(dean.find(AriaRole.STATUS, "")).containsText("Unknown actionss3:GetObjekt");
         assertThat(dean.find(AriaRole.STATUS, "")).containsText("nearest known action is s3:GetObject.");
         pick(dean, "Template", "Read one folder");
@@ -180,10 +181,14 @@ final class PeopleIT {
         try (Store office = withKey("{'account':'%s'}".formatted(campus));
                 Console dean = signedInAs(campus, "dean", "tenant-admin")) {
             String bucket = office.newBucket();
-            String deny = "{'Statement':{'Effect':'Deny','Action':'s3:GetObject','Resource':'arn:aws:s3:::" + bucket + "/%s/*'}}";
+            String deny = "{'Statement':{'Effect':'Deny','Action':'s3:GetObject','Resource':'arn:aws:s3:::" + bucket
+                    + "/%s/*'}}";
             call("POST", "accounts/%s/users".formatted(campus), "{'name':'ann'}");
             call("POST", "accounts/%s/groups".formatted(campus), "{'name':'staff'}");
-            call("POST", "accounts/%s/policies".formatted(campus), "{'name':'shut','document':%s}".formatted(deny.formatted("managed")));
+            call(
+                    "POST",
+                    "accounts/%s/policies".formatted(campus),
+                    "{'name':'shut','document':%s}".formatted(deny.formatted("managed")));
             call("PUT", ann + "/policies/shut", "");
             call("PUT", ann + "/inline-policies/shut", "{'document':%s}".formatted(deny.formatted("inline")));
             call("PUT", staff + "/inline-policies/shut", "{'document':%s}".formatted(deny.formatted("group")));
@@ -199,12 +204,20 @@ final class PeopleIT {
                     "group", "Open the policy shut of staff",
                     "bucket", "Open the policy of the bucket " + bucket);
             try (Store client = withKey("{'account':'%s','user':'ann'}".formatted(campus))) {
-                links.keySet().forEach(folder -> client.request("HEAD", "/%s/%s/k".formatted(bucket, folder)).send());
+                links.keySet()
+                        .forEach(folder -> client.request("HEAD", "/%s/%s/k".formatted(bucket, folder))
+                                .send());
             }
-            await().until(() -> call("GET", "audit?operation=HeadObject&target=" + bucket, "").get("items").size() == links.size());
+            await().until(() -> call("GET", "audit?operation=HeadObject&target=" + bucket, "")
+                            .get("items")
+                            .size()
+                    == links.size());
 
             links.forEach((folder, link) -> {
-                dean.go("/audit?text=" + bucket).row("/" + folder + "/k").getByText("HeadObject").click();
+                dean.go("/audit?text=" + bucket)
+                        .row("/" + folder + "/k")
+                        .getByText("HeadObject")
+                        .click();
                 assertThat(dean.page().getByRole(AriaRole.DIALOG)).containsText("denies s3:GetObject");
                 dean.link(link).click();
                 assertThat(dean.text(bucket + "/" + folder + "/*")).isVisible();
@@ -224,7 +237,9 @@ final class PeopleIT {
             dean.go("/buckets/" + bucket + "?prefix=bucket/").button("Why?").click();
             dean.link(links.get("bucket")).click();
             assertThat(dean.page().getByRole(AriaRole.DIALOG))
-                    .containsText("s3:ListBucket to everyone: " + bucket + "/bucket/*", new ContainsTextOptions().setIgnoreCase(true));
+                    .containsText(
+                            "s3:ListBucket to everyone: " + bucket + "/bucket/*",
+                            new ContainsTextOptions().setIgnoreCase(true));
         }
     }
 
@@ -265,7 +280,10 @@ final class PeopleIT {
             assertThat(dean.button("own")).hasCount(0);
             dean.button("Undo").click();
             assertThat(dean.button("own")).isVisible();
-            assertWarns(dean, alone, () -> dean.go("/people/policy?name=shared").button("Edit").click());
+            assertWarns(
+                    dean,
+                    alone,
+                    () -> dean.go("/people/policy?name=shared").button("Edit").click());
             dean.go("/people/group?name=staff");
             assertWarns(dean, alone, () -> dean.choose("shared", "Remove"));
             assertWarns(dean, alone, () -> dean.choose("dean", "Remove from group"));

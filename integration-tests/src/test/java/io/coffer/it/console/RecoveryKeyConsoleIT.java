@@ -55,8 +55,7 @@ final class RecoveryKeyConsoleIT {
                 assertThat(second).isNotEqualTo(first);
                 assertThat(section).containsText("A new key waits");
                 confirm(console, first);
-                assertThat(console.page().getByRole(AriaRole.DIALOG))
-                        .containsText("is the earlier recovery key");
+                assertThat(console.page().getByRole(AriaRole.DIALOG)).containsText("is the earlier recovery key");
                 console.button("Cancel").click();
                 assertThat(section).containsText("A new key waits");
                 confirm(console, second);

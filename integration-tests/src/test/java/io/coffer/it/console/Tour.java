@@ -69,7 +69,9 @@ final class Tour {
     private void press(String address, String name, String item) {
         String place = "%s: %s %s".formatted(address, name, item);
         try {
-            if (!page.url().endsWith("#" + address) || indexOf(BUTTONS, name) < 0 || page.locator("[role=dialog]").count() > 0) {
+            if (!page.url().endsWith("#" + address)
+                    || indexOf(BUTTONS, name) < 0
+                    || page.locator("[role=dialog]").count() > 0) {
                 open(address);
             }
             int index = indexOf(BUTTONS, name);

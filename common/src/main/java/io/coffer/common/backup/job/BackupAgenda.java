@@ -99,8 +99,10 @@ public record BackupAgenda(
     BackupAgenda begin(BackupOrder order, boolean scheduled, NodeId writer, long nowMillis) {
         long number = job.map(BackupJob::number).orElse(0L) + 1;
         // An order that turns out to be mistyped must not end the alarm of a real failure.
-        BackupJob.Progress waiting = job.filter(last -> !scheduled && last.progress().state() == BackupJob.State.FAILED && !last.isRefused())
-                .map(last -> BackupJob.Progress.WAITING.withProblem(BackupHealth.LAST_ATTEMPT + last.progress().problem()))
+        BackupJob.Progress waiting = job.filter(
+                        last -> !scheduled && last.progress().state() == BackupJob.State.FAILED && !last.isRefused())
+                .map(last -> BackupJob.Progress.WAITING.withProblem(
+                        BackupHealth.LAST_ATTEMPT + last.progress().problem()))
                 .orElse(BackupJob.Progress.WAITING);
         return new BackupAgenda(
                 Optional.of(new BackupJob(number, order, scheduled, writer, nowMillis, nowMillis, waiting)),
@@ -112,7 +114,8 @@ public record BackupAgenda(
     BackupAgenda report(BackupJob running, BackupJob.Progress progress, long nowMillis) {
         boolean served = running.scheduled() && progress.state() == BackupJob.State.DONE;
         String earlier = running.progress().problem();
-        BackupJob reported = running.reporting(progress.hasEnded() ? progress : progress.withProblem(earlier), nowMillis);
+        BackupJob reported =
+                running.reporting(progress.hasEnded() ? progress : progress.withProblem(earlier), nowMillis);
         if (progress.state() == BackupJob.State.FAILED && !earlier.isEmpty()) {
             reported = reported.asScheduled();
         }

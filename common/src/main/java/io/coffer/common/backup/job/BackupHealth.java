@@ -57,8 +57,8 @@ public record BackupHealth(long lastMillis, boolean overdue, String problem) {
                 .filter(last -> overdue || !last.isRefused())
                 .map(BackupJob::progress)
                 .filter(last -> !last.problem().isEmpty())
-                .ifPresent(last -> problems.add(
-                        (last.state() == BackupJob.State.FAILED ? LAST_ATTEMPT : "") + last.problem()));
+                .ifPresent(last ->
+                        problems.add((last.state() == BackupJob.State.FAILED ? LAST_ATTEMPT : "") + last.problem()));
         return new BackupHealth(lastMillis, overdue, String.join("; ", problems));
     }
 }
