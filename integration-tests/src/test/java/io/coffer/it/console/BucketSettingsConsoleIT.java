@@ -310,8 +310,9 @@ class BucketSettingsConsoleIT {
                             console.field("Folder").fill("s3://" + bucket + "/" + folder);
                             console.button("Add to the policy").dblclick();
                             String principal = name.contains("eve") ? arn : account;
+                            // One statement allows the listing, and one the files.
                             assertThat(console.page().getByText("to %s: %s/%s/*".formatted(principal, bucket, folder)))
-                                    .hasCount(1);
+                                    .hasCount(2);
                         });
             });
         }
