@@ -466,7 +466,7 @@ final class RevisionsIT {
         assertThat(missing).allMatch(name -> name.matches(NOT_IN_THE_TABLE));
     }
 
-    /** Loads the page anew, without the dialogs and notices of the case before. */
+    /** Reloads the page, which removes the dialogs and notices of the previous case. */
     private void open(String address) {
         console.page().navigate("about:blank");
         console.go(address);
