@@ -61,7 +61,7 @@ export const de: typeof en = {
   readAs: (text) => `Gelesen als „${text}“`,
   otherBucket: (bucket) => `Geben Sie einen Pfad im Bucket „${bucket}“ ein.`,
   notWhole: "Geben Sie eine ganze Zahl ein.",
-  notSize: "Geben Sie eine Größe mit Einheit ein, etwa 10 MB.",
+  notSize: "Geben Sie eine Größe mit Einheit und höchstens zwei Nachkommastellen ein, etwa 10 MB.",
   withheld: "Sie dürfen dies nicht sehen.",
   why: "Warum?",
   allowedByPolicies:

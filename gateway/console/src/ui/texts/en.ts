@@ -59,7 +59,7 @@ export const en = {
   readAs: (text: string) => `Read as “${text}”`,
   otherBucket: (bucket: string) => `Enter a path in the bucket “${bucket}”.`,
   notWhole: "Enter a whole number.",
-  notSize: "Enter a size with its unit, such as 10 MB.",
+  notSize: "Enter a size with its unit and at most two decimals, such as 10 MB.",
   withheld: "You may not see this.",
   why: "Why?",
   allowedByPolicies:

@@ -60,7 +60,7 @@ export const ko: typeof en = {
   readAs: (text) => `“${text}”(으)로 읽습니다`,
   otherBucket: (bucket) => `버킷 “${bucket}” 안의 경로를 입력하세요.`,
   notWhole: "정수를 입력하세요.",
-  notSize: "10 MB처럼 단위를 붙여 크기를 입력하세요.",
+  notSize: "10 MB처럼 단위를 붙여 소수 둘째 자리까지 크기를 입력하세요.",
   withheld: "볼 권한이 없습니다.",
   why: "이유 보기",
   allowedByPolicies: "확인한 정책은 이 요청을 허용합니다. 설정, 잠금, ACL 등 다른 원인으로 요청이 거부되었습니다.",

@@ -200,7 +200,7 @@ final class LimitsConsoleIT {
         owner.go("/buckets/" + bucket + "/settings").button("Edit the quota").click();
         owner.field("Size").fill("1,000 GB");
         owner.field("Warning level in percent").fill("50");
-        assertThat(owner.text("Enter a size with its unit")).isVisible();
+        assertThat(owner.text("at most two decimals")).isVisible();
         assertThat(owner.button("Save")).isDisabled();
         owner.field("Objects").fill("1,024");
         owner.field("Size").fill("20");
