@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The store beside a bare log on the same disk, in turns of a second, so that whatever else the machine does meets both: operations per second
- * and processor time per operation. Behind decision 0005; run as {@code ChunkStoreRates DIRECTORY SECONDS}.
+ * and processor time per operation. Behind decision 0006; run as {@code ChunkStoreRates DIRECTORY SECONDS}.
  */
 public final class ChunkStoreRates {
     private static final long TURN_NANOS = 1_000_000_000L;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Holds the rates, seeks and flushes of concurrent uploads. Decision 0082 explains them. */
+/** Holds the rates, seeks and flushes of concurrent uploads. Decision 0049 explains them. */
 @Tag(Suite.STORAGE)
 @ExtendWith(SteadyTime.class)
 final class HardDiskUploadsSim {

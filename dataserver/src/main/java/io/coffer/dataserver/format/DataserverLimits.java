@@ -65,7 +65,7 @@ public final class DataserverLimits {
     /** The threads of one disk that perform such writes; more would not raise its throughput. */
     public static final int LONG_WRITE_THREADS = 4;
 
-    /** Bytes of long records in one disk's page cache from which on they are synced, and their writers wait (decision 0082). */
+    /** Bytes of long records in one disk's page cache from which on they are synced, and their writers wait (decision 0049). */
     public static final long MAX_CACHED_BYTES = 96L << 20;
 
     /** Threads of one disk that sync segments beside its committer. They end when they are idle (decision 0024). */

@@ -49,7 +49,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The framed protocol beside gRPC, in turns of a second, so that whatever else the machine does meets all: throughput, latency, and the processor
- * time of both ends, which are processes of their own. Behind decision 0010; run as {@code ChunkTransportRates DIRECTORY SECONDS}, where the
+ * time of both ends, which are processes of their own. Behind decision 0085; run as {@code ChunkTransportRates DIRECTORY SECONDS}, where the
  * directory is in memory, so that the disk is no part of it; {@code -Dkinds=framed} leaves gRPC out.
  */
 public final class ChunkTransportRates {

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets a request's thread write to the socket directly, bypassing the event loop. The bytes that it has just verified are still in
- * its processor's cache, and no other thread has to be woken (decision 0027). The caller ensures that the event loop has nothing
+ * its processor's cache, and no other thread has to be woken (decision 0085). The caller ensures that the event loop has nothing
  * left to send. Thread-safe.
  *
  * <p>It uses its own file descriptor, because Netty may close the original at any moment and the number may then belong to another
