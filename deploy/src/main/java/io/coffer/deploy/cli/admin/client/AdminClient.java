@@ -1,6 +1,7 @@
 package io.coffer.deploy.cli.admin.client;
 
 import com.google.common.base.Throwables;
+import io.coffer.deploy.client.Answers;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.observe.StandardStreams;
@@ -77,6 +78,11 @@ public final class AdminClient implements AutoCloseable {
 
     public JsonNode get(String... path) throws AdminFailure {
         return getWith(Map.of(), path);
+    }
+
+    /** A GET, whose answer is read as the record of its route. */
+    public <T extends Record> T get(Class<T> type, String... path) throws AdminFailure {
+        return Answers.read(type, get(path));
     }
 
     /** The form of the secret that has signed the last call. */
@@ -160,12 +166,7 @@ public final class AdminClient implements AutoCloseable {
 
     /** An answer as the record of its route. */
     public <T extends Record> T read(Class<T> type, JsonNode answer) throws AdminFailure {
-        try {
-            return JSON.treeToValue(answer, type);
-        } catch (JacksonException e) {
-            throw new AdminFailure(
-                    "this command cannot read the answer of " + server + ": use the command of the store's release");
-        }
+        return Answers.read(type, answer);
     }
 
     /** All items of a list. */
@@ -173,6 +174,12 @@ public final class AdminClient implements AutoCloseable {
         ArrayNode all = JSON.createArrayNode();
         pages(parameters, items -> items.forEach(all::add), path);
         return all;
+    }
+
+    /** All items of a list, as the records of its route. */
+    public <T extends Record> List<T> list(Class<T> type, Map<String, String> parameters, String... path)
+            throws AdminFailure {
+        return Answers.readAll(type, list(parameters, path));
     }
 
     /** Hands on the items of a list, page after page. */

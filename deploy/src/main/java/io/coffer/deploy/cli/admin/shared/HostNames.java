@@ -89,6 +89,17 @@ public final class HostNames {
         return known.getOrDefault(idOrName, new Names(idOrName, "")).node;
     }
 
+    /** The name of a node's host. */
+    public String host(String node) {
+        readNodes();
+        return known.getOrDefault(node, new Names(node, node)).host;
+    }
+
+    /** A disk as {@code HOST:PATH}, or its id if the path is unknown. */
+    public String disk(String node, String path, String diskId) {
+        return !path.isEmpty() ? host(node) + ":" + path : diskId.isEmpty() ? host(node) : diskId;
+    }
+
     private void readNodes() {
         if (hasAsked) {
             return;

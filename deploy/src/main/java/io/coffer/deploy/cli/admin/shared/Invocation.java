@@ -134,6 +134,11 @@ public abstract class Invocation {
         write(json ? document.toString() + '\n' : Table.of(document));
     }
 
+    /** Prints a list: as the API has sent it, or as a table. */
+    public <T extends Record> void print(JsonNode items, Columns<T> columns) {
+        write(json ? items.toString() + '\n' : columns.format(columns.read(items)));
+    }
+
     /** Prints a list: as JSON, or as a table of these members. */
     public void print(JsonNode items, List<String> columns) {
         write(json ? items.toString() + '\n' : Table.of(items, columns));

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -34,6 +35,34 @@ public abstract class Noun implements Callable<Integer> {
     @Override
     public Integer call() throws AdminFailure {
         throw misuse("Missing required command");
+    }
+
+    /** Prints a whole list. */
+    public final int list(String path, Columns<?> columns) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.list(Map.of(), path), columns);
+        }
+        return 0;
+    }
+
+    /** Prints a whole list whose columns name nodes, hosts or disks. */
+    public final int listByHost(String path, Function<HostNames, Columns<?>> columns) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.list(Map.of(), path), columns.apply(HostNames.of(client)));
+        }
+        return 0;
+    }
+
+    /** Prints a list that may be very long, one page at a time. */
+    public final int listPages(Map<String, ?> parameters, Columns<?> columns, String... path) throws AdminFailure {
+        Map<String, Object> paged = new LinkedHashMap<>(parameters);
+        paged.put("limit", AdminRequest.MAX_LIMIT);
+        PagedTable<?> table = new PagedTable<>(admin, columns);
+        try (AdminClient client = admin.client()) {
+            client.pages(paged, table::print, path);
+        }
+        table.end();
+        return 0;
     }
 
     /** Prints all that there is. */

@@ -110,7 +110,11 @@ public final class Table {
                     : DataSize.ofBytes(value.asLong()).rounded();
         }
         String text = value.isObject() ? value.toString() : value.asString("");
-        // Tenants write these texts, and operators read them in a terminal.
+        return printable(text);
+    }
+
+    /** A dash for the empty text. Control characters are replaced, because tenants write these texts and operators read them in a terminal. */
+    public static String printable(String text) {
         return text.isEmpty() ? "-" : CONTROL.matcher(text).replaceAll("?");
     }
 
