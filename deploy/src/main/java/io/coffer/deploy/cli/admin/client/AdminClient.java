@@ -182,14 +182,27 @@ public final class AdminClient implements AutoCloseable {
         return Answers.readAll(type, list(parameters, path));
     }
 
+    /**
+     * One page of a list.
+     *
+     * @param next the parameter {@code after} of the next page; empty on the last one
+     */
+    public record Page(JsonNode items, String next) {}
+
+    /** Reads one page of a list. */
+    public Page page(String method, Map<String, ?> parameters, String... path) throws AdminFailure {
+        JsonNode page = require(call(method, path, parameters, NO_BODY));
+        return new Page(page.path("items"), page.path("next").asString(""));
+    }
+
     /** Hands on the items of a list, page after page. */
     public void pages(Map<String, ?> parameters, Consumer<JsonNode> items, String... path) throws AdminFailure {
         Map<String, Object> asked = new LinkedHashMap<>(parameters);
         String after;
         do {
-            JsonNode page = getWith(asked, path);
-            items.accept(page.path("items"));
-            after = page.path("next").asString("");
+            Page page = page("GET", asked, path);
+            items.accept(page.items);
+            after = page.next;
             asked.put("after", after);
         } while (!after.isEmpty());
     }

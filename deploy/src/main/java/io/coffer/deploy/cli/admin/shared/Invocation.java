@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** One run of {@code coffer admin} as its commands see it: the store that they call, the terminal at which they ask, and their output. */
@@ -134,6 +135,21 @@ public abstract class Invocation {
         write(json ? document.toString() + '\n' : Table.of(document));
     }
 
+    /** Prints a document that the command has put together: as JSON, or line by line. */
+    public void print(Record document) {
+        print(JsonMapper.shared().<JsonNode>valueToTree(document));
+    }
+
+    /** Prints a document: as JSON, or line by line without its lists, followed by a table of these rows if there are any. */
+    public <T extends Record> void print(JsonNode document, List<T> rows, Columns<T> columns) {
+        if (json) {
+            print(document);
+        } else {
+            write(Table.of(document.deepCopy().asObject().removeIf(JsonNode::isArray))
+                    + (rows.isEmpty() ? "" : '\n' + columns.format(rows)));
+        }
+    }
+
     /** Prints a list: as the API has sent it, or as a table. */
     public <T extends Record> void print(JsonNode items, Columns<T> columns) {
         write(json ? items.toString() + '\n' : columns.format(columns.read(items)));
@@ -164,6 +180,11 @@ public abstract class Invocation {
     /** Prints a line as it is. */
     public void print(String line) {
         write(line + '\n');
+    }
+
+    /** Prints a document: as JSON, or line by line without the members that are empty texts. */
+    public void printWithoutEmptyTexts(ObjectNode document) {
+        print(json ? document : document.deepCopy().removeIf(value -> value.isString() && value.asString().isEmpty()));
     }
 
     /** Writes to standard error, so that it also appears beside JSON. */

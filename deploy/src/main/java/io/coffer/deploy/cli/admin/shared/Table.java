@@ -4,10 +4,12 @@ import io.coffer.common.unit.DataSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Shows documents to people: lists in columns, single ones line by line. */
 public final class Table {
@@ -111,6 +113,11 @@ public final class Table {
         }
         String text = value.isObject() ? value.toString() : value.asString("");
         return printable(text);
+    }
+
+    /** A map as one cell, in JSON. */
+    public static String json(Map<String, String> map) {
+        return JsonMapper.shared().writeValueAsString(map);
     }
 
     /** A dash for the empty text. Control characters are replaced, because tenants write these texts and operators read them in a terminal. */
