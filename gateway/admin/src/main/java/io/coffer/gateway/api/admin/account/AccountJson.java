@@ -8,7 +8,7 @@ import io.coffer.gateway.api.admin.route.Times;
 import org.jspecify.annotations.Nullable;
 
 /** The answers of the admin interface about accounts. */
-final class AccountJson {
+public final class AccountJson {
     private AccountJson() {}
 
     record AccountBlock(
@@ -34,7 +34,7 @@ final class AccountJson {
     }
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record ListedAccount(
+    public record ListedAccount(
             String accountId,
             String canonicalId,
             String name,

@@ -20,7 +20,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Tenants in the admin interface. Thread-safe. */
-final class TenantOperations {
+public final class TenantOperations {
     private final Tenants tenants;
     private final Holdings holdings;
     private final AdminScopeCheck reach;
@@ -32,7 +32,7 @@ final class TenantOperations {
     }
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record ListedTenant(
+    public record ListedTenant(
             String name,
             String description,
             boolean enabled,

@@ -7,7 +7,7 @@ import io.coffer.gateway.api.admin.route.Times;
 import java.util.List;
 
 /** The backlog of an asynchronous site in the admin interface. */
-record BacklogJson(
+public record BacklogJson(
         String site,
 
         @Meaning("Volumes whose members in the site may lack recent writes; 0 if it has caught up.")

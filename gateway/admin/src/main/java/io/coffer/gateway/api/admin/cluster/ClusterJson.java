@@ -17,10 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The documents of the admin interface about the cluster's state and its volumes, as {@code docs/reference/admin-api.md} describes them. */
-final class ClusterJson {
+public final class ClusterJson {
     private ClusterJson() {}
 
-    record ListedVolume(
+    public record ListedVolume(
             String volumeId,
             long epoch,
             String policy,
@@ -28,7 +28,7 @@ final class ClusterJson {
             String state,
             @Meaning("Members that may lack chunks.") int behind,
             List<VolumeMember> members) {
-        record VolumeMember(
+        public record VolumeMember(
                 String nodeId,
                 String node,
                 String diskId,
@@ -61,7 +61,7 @@ final class ClusterJson {
     }
 
     /** The state of the cluster. */
-    record Status(
+    public record Status(
             @Meaning("The release of the process that answers.")
             String version,
 

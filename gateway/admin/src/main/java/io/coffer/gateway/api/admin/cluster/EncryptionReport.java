@@ -8,7 +8,7 @@ import io.coffer.gateway.feature.health.secrecy.EncryptionStatus;
 import java.util.List;
 
 /** The state of the store's encryption in the admin API. */
-record EncryptionReport(
+public record EncryptionReport(
         @Meaning("The whole state in one line.") String summary,
 
         @Meaning(

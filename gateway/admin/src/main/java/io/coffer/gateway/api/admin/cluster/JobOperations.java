@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** The background jobs of the whole cluster, combined from the stored reports of the processes that are up. Thread-safe. */
-final class JobOperations {
+public final class JobOperations {
     private final AdminParts parts;
     private final MetadataService metadata;
     private final JobStore<RequestException> store;
@@ -37,7 +37,7 @@ final class JobOperations {
         this.store = new JobStore<>(metadata);
     }
 
-    record ListedJob(
+    public record ListedJob(
             String name,
             String description,
 
@@ -68,7 +68,7 @@ final class JobOperations {
 
             List<JobProcess> processes) {}
 
-    record JobProcess(
+    public record JobProcess(
             String node,
 
             @Meaning("STANDBY, IDLE, RUNNING, PAUSED or FAILING.")

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Rebalancing in the admin interface. It runs the job's planner on the present map and reports. Thread-safe. */
-final class RebalanceOperations {
+public final class RebalanceOperations {
     /** The most moves that a plan lists. */
     private static final int MAX_MOVES = 1000;
 
@@ -36,7 +36,7 @@ final class RebalanceOperations {
 
     private record Advised(ClusterMap map, RebalancePlan plan, String advice) {}
 
-    record RebalanceStatus(
+    public record RebalanceStatus(
             @Meaning(
                     "BALANCED, RUNNING, WAITING for repair, PAUSED, or LIMITED if the disks differ and no move can help.")
             String state,
@@ -61,7 +61,7 @@ final class RebalanceOperations {
             @Meaning("The disks that take part, the fullest first.")
             List<RebalancedDisk> disks) {}
 
-    record RebalancedDisk(
+    public record RebalancedDisk(
             String node,
             String path,
             String diskId,
@@ -72,14 +72,14 @@ final class RebalanceOperations {
             long incomingBytes,
             long outgoingBytes) {}
 
-    record RebalancePreview(
+    public record RebalancePreview(
             @Meaning("The status, as it would be with the given preference.")
             RebalanceStatus status,
 
             @Meaning("The first 1,000 moves that have not begun.")
             List<PlannedMove> moves) {}
 
-    record PlannedMove(
+    public record PlannedMove(
             String volumeId,
             int index,
             long bytes,

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** Upgrades in the admin interface: what would stand in the way of one, how far it is, and its end. Thread-safe. */
-final class UpgradeOperations {
+public final class UpgradeOperations {
 
     private final MetadataService metadata;
     private final NamedPrincipals principals;
@@ -43,7 +43,7 @@ final class UpgradeOperations {
         this.health = health;
     }
 
-    record UpgradeStatus(
+    public record UpgradeStatus(
             @Meaning("The cluster version.") int version,
 
             @Meaning("The newest version that any node knows.")
@@ -57,7 +57,7 @@ final class UpgradeOperations {
 
             List<UpgradedNode> nodes) {}
 
-    record UpgradedNode(
+    public record UpgradedNode(
             String node,
             String role,
             String state,
@@ -66,7 +66,7 @@ final class UpgradeOperations {
             String knows) {}
 
     /** Obstacles and warnings are a sentence each. Warnings leave the cluster ready. */
-    record UpgradeCheck(
+    public record UpgradeCheck(
             boolean ready,
 
             @Meaning("A sentence for each obstacle.") List<String> obstacles,

@@ -48,7 +48,7 @@ public final class ConfigRoutes {
 
     private final ClusterSettings settings;
 
-    record ConfigInEffect(
+    public record ConfigInEffect(
             @Meaning("A key has one item for each of its values and sources.")
             List<SettingsSurvey.SettingInEffect> items,
 

@@ -26,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The policy, the address and the cache of a bucket's delivery host. Thread-safe. */
-final class HostOperations {
+public final class HostOperations {
     private static final Pattern HOST = Pattern.compile("(?i)https?://([^/:]+)");
 
     private final AdminParts parts;
@@ -37,7 +37,7 @@ final class HostOperations {
     private final PurgeHook hook;
 
     /** A bucket's delivery host. */
-    record Delivery(
+    public record Delivery(
             String bucket,
 
             @Meaning("The profile setting delivery.policy: off, signed or public.")

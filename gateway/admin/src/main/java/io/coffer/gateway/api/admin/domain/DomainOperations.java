@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** The own domains of sites in the admin interface. Thread-safe. */
-final class DomainOperations {
+public final class DomainOperations {
     private final Domains domains;
     private final MetadataService metadata;
 
-    record ListedDomain(
+    public record ListedDomain(
             String name,
             @Meaning("website or delivery.") String kind,
             String bucket,

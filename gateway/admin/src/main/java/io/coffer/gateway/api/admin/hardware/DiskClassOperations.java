@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The classes of disks in the admin interface. Thread-safe. */
-final class DiskClassOperations {
+public final class DiskClassOperations {
     private final MetadataService metadata;
     private final DiskClasses classes;
     private final HardwareNames names;
@@ -34,7 +34,7 @@ final class DiskClassOperations {
         this.names = names;
     }
 
-    record ReclassedDisk(
+    public record ReclassedDisk(
             String diskId,
             String nodeId,
             String node,
@@ -47,7 +47,7 @@ final class DiskClassOperations {
             @Meaning("Their size, as far as dataservers have reported it.")
             long movingBytes) {}
 
-    record DiskClassPlan(
+    public record DiskClassPlan(
             String diskClass,
             List<ReclassedDisk> disks,
 

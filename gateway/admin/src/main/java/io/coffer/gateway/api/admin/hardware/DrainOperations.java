@@ -14,7 +14,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Comparator;
 
 /** The drains of disks and nodes in the admin interface. Thread-safe. */
-final class DrainOperations {
+public final class DrainOperations {
     private final MetadataService metadata;
     private final Drains drains;
     private final HardwareNames names;
@@ -25,7 +25,7 @@ final class DrainOperations {
         this.names = names;
     }
 
-    record ListedDrain(
+    public record ListedDrain(
             String diskId,
             String nodeId,
             String node,

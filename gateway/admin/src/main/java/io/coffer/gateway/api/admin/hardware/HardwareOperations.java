@@ -32,11 +32,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The drives and sensors of the dataservers' hosts in the admin API. Thread-safe. */
-final class HardwareOperations {
+public final class HardwareOperations {
     private final MetadataService metadata;
     private final HardwareInventory hardware;
 
-    record ListedDrive(
+    public record ListedDrive(
             String nodeId,
             String node,
             @Meaning("The kernel's name for it.") String device,
@@ -55,9 +55,9 @@ final class HardwareOperations {
             @Meaning("Whether its locate LED was last turned on.")
             boolean located) {}
 
-    record ListedDefects(String name, long count) {}
+    public record ListedDefects(String name, long count) {}
 
-    record ListedSensor(
+    public record ListedSensor(
             String nodeId,
             String node,
             Sensor.Kind kind,

@@ -4,10 +4,10 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import java.util.List;
 
 /** The answers of the routes for hosts. */
-final class HostJson {
+public final class HostJson {
     private HostJson() {}
 
-    record ListedHost(
+    public record ListedHost(
             String name,
             String location,
             @Meaning("UP, PARTLY_DOWN or DOWN.") String state,
@@ -41,7 +41,7 @@ final class HostJson {
             @Meaning("The reason why its task cannot finish; empty if there is none.")
             String obstacle) {}
 
-    record ShownHost(
+    public record ShownHost(
             ListedHost host,
             List<ListedNode> nodes,
             List<DiskOperations.ListedDisk> disks,
@@ -49,7 +49,7 @@ final class HostJson {
             @Meaning("The volumes that are at risk while it is down, together with the nodes in maintenance.")
             long volumesAtRiskWithout) {}
 
-    record Replacement(
+    public record Replacement(
             ListedHost host,
 
             @Meaning("The command for the successor. It is secret, and never shown again.")

@@ -5,7 +5,7 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 
 /** A node in the admin API. */
-record ListedNode(
+public record ListedNode(
         String nodeId,
         String name,
         String role,

@@ -15,7 +15,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Comparator;
 
 /** Nodes in the admin interface. Thread-safe. */
-final class NodeOperations {
+public final class NodeOperations {
     private final MetadataService metadata;
 
     NodeOperations(MetadataService metadata) {
@@ -29,7 +29,7 @@ final class NodeOperations {
                 .toList());
     }
 
-    record ListedRemoval(
+    public record ListedRemoval(
             String nodeId,
             String removed,
 

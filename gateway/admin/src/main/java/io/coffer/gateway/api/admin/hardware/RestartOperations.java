@@ -26,7 +26,7 @@ public final class RestartOperations {
         this.parts = parts;
     }
 
-    record ListedRestart(
+    public record ListedRestart(
             @Meaning("The location of the nodes.") String host,
             @Meaning("The nodes that stop together.") List<String> nodes,
 

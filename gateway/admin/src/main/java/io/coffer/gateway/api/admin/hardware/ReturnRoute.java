@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The route that tells whether a drive can be sent back. */
-final class ReturnRoute {
+public final class ReturnRoute {
     private ReturnRoute() {}
 
-    record Returnable(
+    public record Returnable(
             @Meaning("Whether the drive can be sent back without being erased.")
             DriveVerdict.Answer answer,
 

@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Join tokens in the admin interface. A token's secret leaves once, to whoever made it. Thread-safe. */
-final class TokenOperations {
+public final class TokenOperations {
     /** The role under which the API lists a host token. */
     private static final String HOST_ROLE = "host";
 
@@ -59,7 +59,7 @@ final class TokenOperations {
         this.random = parts.secrets();
     }
 
-    record CreatedToken(
+    public record CreatedToken(
             @Meaning("It is never shown again.") String token,
             String id,
             String role,
@@ -73,7 +73,7 @@ final class TokenOperations {
         }
     }
 
-    record ListedToken(
+    public record ListedToken(
             String id,
             String role,
             @Meaning("OPEN, USED or EXPIRED.") String state,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The answers of the admin interface about users, groups, roles and policies. */
-final class EntityJson {
+public final class EntityJson {
     static final String INLINE = "The names of its inline policies.";
     static final String SIGN_IN =
             "The last time that its password was accepted at this site, even if a second factor then failed; empty if none is recorded.";
@@ -27,7 +27,7 @@ final class EntityJson {
     private EntityJson() {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record ListedUser(
+    public record ListedUser(
             String name,
             String arn,
             String description,
@@ -86,7 +86,7 @@ final class EntityJson {
         }
     }
 
-    record UserDetails(
+    public record UserDetails(
             List<String> groups,
             @Meaning("Attached, inline and from groups.") List<String> policies,
 
@@ -121,7 +121,7 @@ final class EntityJson {
             @Meaning(BOUNDARY) String boundary) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record ListedUserGroup(
+    public record ListedUserGroup(
             String name,
             String arn,
             String description,
@@ -141,7 +141,7 @@ final class EntityJson {
         }
     }
 
-    record GroupDetails(
+    public record GroupDetails(
             long members, @Meaning("Attached and inline.") List<String> policies) {}
 
     record ShownGroup(
@@ -154,7 +154,7 @@ final class EntityJson {
             List<String> policies,
             @Meaning(INLINE) List<String> inlinePolicies) {}
 
-    record ListedRole(
+    public record ListedRole(
             String name,
             String arn,
             String description,
@@ -172,7 +172,7 @@ final class EntityJson {
         }
     }
 
-    record ShownRole(
+    public record ShownRole(
             String name,
             String arn,
             String description,
@@ -184,7 +184,7 @@ final class EntityJson {
             @Meaning(INLINE) List<String> inlinePolicies,
             @Meaning(BOUNDARY) String boundary) {}
 
-    record ListedPolicy(
+    public record ListedPolicy(
             String name,
             String arn,
             String description,

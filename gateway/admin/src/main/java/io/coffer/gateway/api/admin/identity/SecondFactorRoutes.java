@@ -50,7 +50,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
             "DeleteSecondFactor",
             "CreateRecoveryCodes");
 
-    record SecondFactorState(
+    public record SecondFactorState(
             boolean enrolled,
 
             @Meaning("Whether the safeguards require the factor of this person.")
@@ -82,7 +82,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
             @Nullable
             PassedSession session) {}
 
-    record PassedSession(String accessKey, String secretKey, String sessionToken, String expires) {}
+    public record PassedSession(String accessKey, String secretKey, String sessionToken, String expires) {}
 
     record RecoveryCodes(List<String> recoveryCodes) {}
 

@@ -28,7 +28,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Searches the audit log, and lists and ranks recent requests. Thread-safe. */
-final class InspectionOperations {
+public final class InspectionOperations {
     private static final int MAX_TEXT = 1200;
 
     private final Inspection inspection;
@@ -43,7 +43,7 @@ final class InspectionOperations {
         this.clock = parts.clock();
     }
 
-    record AuditPage(
+    public record AuditPage(
             List<AuditRecord> items,
 
             @Meaning("The value of after for the next page; null on the last page.") @Nullable
@@ -52,7 +52,7 @@ final class InspectionOperations {
             @Meaning("The nodes whose records are missing from this page on. Later pages do not repeat them.")
             List<Omission> omissions) {}
 
-    record RequestList(
+    public record RequestList(
             List<RecentRequest> items,
 
             @Meaning("The gateways whose requests are missing.")

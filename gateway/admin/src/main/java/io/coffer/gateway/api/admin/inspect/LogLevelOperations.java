@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Lists, changes and resets the log levels of running processes. Thread-safe. */
-final class LogLevelOperations {
+public final class LogLevelOperations {
     private static final Duration DEFAULT_DURATION = Duration.ofMinutes(15);
     private static final Duration MAX_DURATION = Duration.ofDays(1);
     private static final int MAX_LOGGER = 200;
@@ -25,13 +25,13 @@ final class LogLevelOperations {
         this.processes = processes;
     }
 
-    record LogLevel(
+    public record LogLevel(
             String node,
             String logger,
             ProcessView.Level level,
             @Meaning("When the configured level returns.") String until) {}
 
-    record LogLevelList(
+    public record LogLevelList(
             List<LogLevel> items,
             @Meaning("The nodes that have not answered.") List<Omission> omissions) {}
 

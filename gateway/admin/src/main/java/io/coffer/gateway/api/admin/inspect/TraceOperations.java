@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.List;
 
 /** Follows live requests. The start is a route of its own, so that the audit log has one record for a trace and not one for each poll. Thread-safe. */
-record TraceOperations(AdminParts parts, Inspection inspection) {
-    record TraceStart(
+public record TraceOperations(AdminParts parts, Inspection inspection) {
+    public record TraceStart(
             @Meaning("The value of after for the first poll.")
             String next) {}
 
-    record TraceBatch(
+    public record TraceBatch(
             List<RecentRequest> items,
 
             @Meaning("The value of after for the next poll.")

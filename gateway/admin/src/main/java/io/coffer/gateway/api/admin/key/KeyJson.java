@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The answers of the admin interface about access keys. */
-final class KeyJson {
+public final class KeyJson {
     static final String REACH =
             "The key's purpose; custom for any other policy; full for all rights of its owner; operator if these include an operator's role.";
 
@@ -36,7 +36,7 @@ final class KeyJson {
         }
     }
 
-    record ListedKey(
+    public record ListedKey(
             String accessKey,
             String accountId,
             String description,

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the metadata groups. Thread-safe. */
 public record GroupListing(MetadataService metadata) {
-    record ListedGroup(
+    public record ListedGroup(
             String groupId,
             String kind,
             @Meaning("The preferred one.") String leader,

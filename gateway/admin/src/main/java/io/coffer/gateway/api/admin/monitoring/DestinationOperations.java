@@ -9,8 +9,8 @@ import io.coffer.gateway.store.peer.Omission;
 import java.util.List;
 
 /** Lists and tests the destinations of alarm messages. Thread-safe. */
-record DestinationOperations(AlarmDelivery delivery) {
-    record AlarmDestination(
+public record DestinationOperations(AlarmDelivery delivery) {
+    public record AlarmDestination(
             String node,
             @Meaning("email or webhook.") String destination,
 
@@ -24,7 +24,7 @@ record DestinationOperations(AlarmDelivery delivery) {
                     "Why the last attempt failed, or the recipients that lack or have missed a message; otherwise empty.")
             String failure) {}
 
-    record AlarmDestinationList(
+    public record AlarmDestinationList(
             List<AlarmDestination> items,
             @Meaning("The gateways that have not answered.") List<Omission> omissions) {}
 

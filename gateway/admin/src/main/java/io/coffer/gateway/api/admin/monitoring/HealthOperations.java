@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Alarms, fault tolerance, capacity and certificates in the admin API. Thread-safe. */
-final class HealthOperations {
+public final class HealthOperations {
     private final AdminParts parts;
     private final ClusterHealth health;
 
@@ -27,7 +27,7 @@ final class HealthOperations {
         this.health = health;
     }
 
-    record HealthReport(
+    public record HealthReport(
             @Meaning("The most urgent come first.") List<ListedAlarm> alarms,
 
             @Meaning("Empty while the metadata cannot be reached.")

@@ -13,14 +13,14 @@ import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /** The history in the admin API. Thread-safe. */
-final class HistoryOperations {
+public final class HistoryOperations {
     private final MetricHistory history;
 
     HistoryOperations(MetricHistory history) {
         this.history = history;
     }
 
-    record HistoryRange(
+    public record HistoryRange(
             @Meaning("The start of the first interval.") String from,
             @Meaning("The start of the present minute.") String to,
             long stepSeconds,
@@ -28,7 +28,7 @@ final class HistoryOperations {
             @Meaning("Intervals in which no gateway ran are omitted.")
             List<HistoryPoint> points) {}
 
-    record HistoryPoint(
+    public record HistoryPoint(
             @Meaning("The start of the interval.") String time,
 
             @Meaning("The recorded part of the interval, by which a sum is divided to get a rate.")

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin.monitoring;
 
 import io.coffer.gateway.api.admin.language.Language;
+import io.coffer.gateway.api.admin.route.Choices;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
@@ -12,7 +13,7 @@ import java.util.Objects;
 
 /** An alarm in the admin API. */
 public record ListedAlarm(
-        AlarmKind kind,
+        @Choices(AlarmKind.class) String kind,
         AlarmKind.Severity severity,
 
         @Meaning("The affected part, such as a disk with its host.")
@@ -38,7 +39,7 @@ public record ListedAlarm(
 
     static ListedAlarm of(Alarm alarm, String cause, Language language) {
         return new ListedAlarm(
-                alarm.kind(),
+                alarm.kind().name(),
                 alarm.kind().severity(),
                 language.subject(alarm.subject()),
                 language.sentences(alarm.problem()),

@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin.monitoring;
 
 import io.coffer.gateway.api.admin.language.Language;
+import io.coffer.gateway.api.admin.route.Choices;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.feature.health.AlarmKind;
@@ -11,7 +12,7 @@ import java.util.Objects;
 /** A fault with its consequences, or a notice, in the admin API. */
 public record ListedCause(
         @Meaning("It stays the same while the cause lasts.") String id,
-        AlarmKind kind,
+        @Choices(AlarmKind.class) String kind,
 
         @Meaning("That of the worst consequence; NOTICE if nobody needs to act now.")
         AlarmKind.Severity severity,
@@ -38,7 +39,7 @@ public record ListedCause(
         return causes.stream()
                 .map(cause -> new ListedCause(
                         cause.id(),
-                        cause.kind(),
+                        cause.kind().name(),
                         cause.severity(),
                         language.subject(cause.subject()),
                         Times.textOrNever(cause.sinceMillis()),

@@ -24,7 +24,7 @@ public final class ScrapeRoutes {
      * @param authority the cluster's roots for clients in PEM; empty in a single-node deployment
      * @param limited whether this process serves metrics only to listed addresses
      */
-    record ScrapeConfig(
+    public record ScrapeConfig(
             String clusterId,
             boolean singleNode,
             List<ScrapeTarget> targets,
@@ -32,7 +32,7 @@ public final class ScrapeRoutes {
             String authority,
             boolean limited) {}
 
-    record ScrapeTarget(String address, boolean secure, boolean up, boolean loopback) {}
+    public record ScrapeTarget(String address, boolean secure, boolean up, boolean loopback) {}
 
     public static List<Route> of(
             AdminParts parts, Scrapes scrapes, Supplier<Optional<X509Certificate>> authority, boolean limited) {

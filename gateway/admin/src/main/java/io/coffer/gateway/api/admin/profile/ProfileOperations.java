@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 
 /** The definitions of profiles and switches in the admin interface. Thread-safe. */
-final class ProfileOperations {
+public final class ProfileOperations {
     private final OwnProfiles profiles;
 
     ProfileOperations(OwnProfiles profiles) {
         this.profiles = profiles;
     }
 
-    record ListedProfile(
+    public record ListedProfile(
             String name,
             int version,
             boolean builtIn,

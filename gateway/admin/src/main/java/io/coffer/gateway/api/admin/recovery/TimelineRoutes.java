@@ -95,7 +95,7 @@ public final class TimelineRoutes {
             long lostBytes,
             @Meaning("Descriptions in English.") List<String> actors) {}
 
-    record AcknowledgedAlarms(
+    public record AcknowledgedAlarms(
             String bucket,
             int alarms,
 

@@ -84,7 +84,7 @@ public final class WindowRoutes {
             @Meaning("The revision of its present and its next length.")
             String revision) {}
 
-    record ListedView(
+    public record ListedView(
             String name,
             String bucket,
             @Meaning("The moment that it shows.") String at,

@@ -54,7 +54,7 @@ public final class RemoteRoutes {
     private final ClassCatalog classes;
     private final AdminScopeCheck reach;
 
-    record ListedRemote(
+    public record ListedRemote(
             String name,
             String endpoint,
             String region,

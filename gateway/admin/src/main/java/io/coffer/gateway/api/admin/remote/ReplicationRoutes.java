@@ -50,7 +50,7 @@ public final class ReplicationRoutes {
     private final Replications replications;
     private final NamedBuckets buckets;
 
-    record ListedReplication(
+    public record ListedReplication(
             String bucket,
             String destination,
 
@@ -87,7 +87,7 @@ public final class ReplicationRoutes {
 
             @Meaning("The revision of its rules.") String revision) {}
 
-    record FailedVersion(
+    public record FailedVersion(
             @Meaning("Empty for a caller who may not list the bucket.")
             String key,
 

@@ -37,7 +37,7 @@ public final class ResidencyRoutes {
     private final Remotes remotes;
     private final Residency residency;
 
-    record ListedExit(
+    public record ListedExit(
             @Meaning("Empty for all buckets that are kept in the sites.")
             String bucket,
 

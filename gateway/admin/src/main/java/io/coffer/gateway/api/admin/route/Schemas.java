@@ -80,7 +80,8 @@ final class Schemas {
             ObjectNode schema = named.putObject(name).put("type", "object");
             ObjectNode properties = schema.putObject("properties");
             for (RecordComponent member : record.getRecordComponents()) {
-                ObjectNode property = of(member.getGenericType());
+                Choices choices = member.getAnnotation(Choices.class);
+                ObjectNode property = of(choices == null ? member.getGenericType() : choices.value());
                 boolean nullable = member.getAnnotatedType().isAnnotationPresent(Nullable.class);
                 boolean omitsNull = record.isAnnotationPresent(JsonInclude.class)
                         || member.getAccessor().isAnnotationPresent(JsonInclude.class);

@@ -59,7 +59,7 @@ public final class SafeguardRoutes {
         }
     }
 
-    record AcknowledgedWeakenings(
+    public record AcknowledgedWeakenings(
             long alarms,
 
             @Meaning("The time at which they end. Each lasts for at least 30 minutes, so that its messages go out.")

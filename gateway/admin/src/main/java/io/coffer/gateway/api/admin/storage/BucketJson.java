@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The answers of the admin interface about buckets. */
-final class BucketJson {
+public final class BucketJson {
     private BucketJson() {}
 
     record ListedPurge(
@@ -42,7 +42,7 @@ final class BucketJson {
         }
     }
 
-    record ListedBucket(
+    public record ListedBucket(
             @Meaning("As its creator spelt it; TENANT:NAME if it is unique only in its tenant.")
             String name,
 

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the buckets that a caller can use. An operator's role does not count, because it does not count in S3. Thread-safe. */
-final class OwnBuckets {
+public final class OwnBuckets {
     private final BucketService buckets;
     private final Protections protections;
     private final BucketAccess access;
@@ -42,7 +42,7 @@ final class OwnBuckets {
         this.access = new BucketAccess(delivery.access(), parts.resources());
     }
 
-    record OwnBucket(
+    public record OwnBucket(
             String name,
             String region,
             String protection,

@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Protection policies and their defaults in the admin interface. Thread-safe. */
-final class ProtectionOperations {
+public final class ProtectionOperations {
     private final MetadataService metadata;
     private final Protections protections;
     private final ClassCatalog classes;
@@ -49,7 +49,7 @@ final class ProtectionOperations {
     }
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record ListedProtection(
+    public record ListedProtection(
             String name,
             String large,
             String small,

@@ -52,7 +52,7 @@ public final class TierRoutes {
     private final Protections protections;
     private final ProtectionOperations policies;
 
-    record ListedTier(
+    public record ListedTier(
             String name,
 
             @Meaning("The protection policy of its objects; empty for a remote tier.")
