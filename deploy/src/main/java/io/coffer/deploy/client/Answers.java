@@ -2,9 +2,12 @@ package io.coffer.deploy.client;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.coffer.gateway.api.admin.route.Failure;
+import io.coffer.gateway.api.admin.route.Failure.FailureDetail;
 import java.lang.reflect.Executable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -32,14 +35,18 @@ public final class Answers {
 
     /** An answer does not fit the record of its route. */
     public static final class Unreadable extends RuntimeException {
-        private Unreadable(JacksonException cause) {
+        private Unreadable(@Nullable JacksonException cause) {
             super("this command cannot read the answer of the store: use the command of the store's release", cause);
         }
     }
 
     public static <T extends Record> T read(Class<T> type, JsonNode answer) {
         try {
-            return JSON.treeToValue(answer, type);
+            T read = JSON.treeToValue(answer, type);
+            if (read == null) {
+                throw new Unreadable(null);
+            }
+            return read;
         } catch (JacksonException e) {
             throw new Unreadable(e);
         }
@@ -47,6 +54,20 @@ public final class Answers {
 
     public static <T extends Record> List<T> readAll(Class<T> type, JsonNode items) {
         return items.valueStream().map(item -> read(type, item)).toList();
+    }
+
+    /** The items of an answer that holds a list, as they were sent. */
+    public static JsonNode items(JsonNode answer) {
+        return answer.path("items");
+    }
+
+    /** The error that an answer describes; empty if it does not have the form of the admin API's errors. */
+    public static Optional<FailureDetail> failure(JsonNode answer) {
+        try {
+            return Optional.ofNullable(read(Failure.class, answer).error());
+        } catch (Unreadable _) {
+            return Optional.empty();
+        }
     }
 
     private static final class MissingAsEmpty extends JacksonAnnotationIntrospector {

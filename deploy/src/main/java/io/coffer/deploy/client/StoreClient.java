@@ -1,5 +1,6 @@
 package io.coffer.deploy.client;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.auth.RequestSigner;
@@ -368,6 +369,11 @@ public final class StoreClient implements AutoCloseable {
         }
     }
 
+    /** An error of MinIO's admin API, which Coffer serves at its S3 address. */
+    private record MinioError(
+            @JsonProperty("Code") @Nullable String code,
+            @JsonProperty("Message") String message) {}
+
     private Answer answer(HttpResponse<byte[]> response, boolean ofApi) throws IOException {
         byte[] body = response.body();
         int status = response.statusCode();
@@ -378,21 +384,15 @@ public final class StoreClient implements AutoCloseable {
         if (new String(body, StandardCharsets.UTF_8).startsWith("{")) {
             JsonNode error = json(body);
             if (ofApi) {
-                JsonNode detail = error.path("error");
-                return new Answer(
-                        status,
-                        body,
-                        detail.path("code").asString(""),
-                        detail.path("message").asString(""));
+                return Answers.failure(error)
+                        .map(failure -> new Answer(status, body, failure.code(), failure.message()))
+                        .orElseGet(() -> new Answer(status, body, "", ""));
             }
-            if (!error.has("Code")) {
+            MinioError minio = Answers.read(MinioError.class, error);
+            if (minio.code() == null) {
                 throw new IOException(target + " is not the S3 address of Coffer");
             }
-            return new Answer(
-                    status,
-                    body,
-                    error.path("Code").asString(""),
-                    error.path("Message").asString(""));
+            return new Answer(status, body, minio.code(), minio.message());
         }
         Element error =
                 XmlDocuments.parse(body).orElseThrow(() -> new IOException(target + " answered with status " + status));

@@ -3,7 +3,25 @@ package io.coffer.deploy.cli.admin;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.HostNames;
+import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
+import io.coffer.gateway.api.admin.account.TenantOperations.ListedTenant;
+import io.coffer.gateway.api.admin.cluster.JobOperations.ListedJob;
+import io.coffer.gateway.api.admin.domain.DomainOperations.ListedDomain;
+import io.coffer.gateway.api.admin.hardware.DiskOperations.ListedDisk;
+import io.coffer.gateway.api.admin.hardware.ListedNode;
+import io.coffer.gateway.api.admin.hardware.TokenOperations.ListedToken;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedPolicy;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedRole;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUser;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUserGroup;
+import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
+import io.coffer.gateway.api.admin.profile.ProfileOperations.ListedProfile;
+import io.coffer.gateway.api.admin.remote.RemoteRoutes.ListedRemote;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.storage.BucketJson.ListedBucket;
+import io.coffer.gateway.api.admin.storage.OwnBuckets.OwnBucket;
+import io.coffer.gateway.api.admin.storage.ProtectionOperations.ListedProtection;
+import io.coffer.gateway.api.admin.storage.TierRoutes.ListedTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -19,28 +37,27 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import tools.jackson.databind.JsonNode;
 
-/** The kinds of names that the completion of a shell gets from the store. An argument has the kind that its option, its label or its subject is named after. */
+/** The kinds of names that shell completion gets from the store. An argument's kind follows from the name of its option, its label or its command. */
 public enum LiveNames {
-    HOST("nodes", "host"),
-    NODE("nodes", "node"),
-    DISK("disks", "disk"),
-    BUCKET("buckets", "name"),
-    TENANT("tenants", "name"),
-    ACCOUNT("accounts", "name"),
-    USER("users", "name"),
-    GROUP("groups", "name"),
-    ROLE("roles", "name"),
-    POLICY("policies", "name"),
-    KEY("keys", "accessKey"),
-    TOKEN("tokens", "id"),
-    JOB("jobs", "name"),
-    REMOTE("remotes", "name"),
-    TIER("tiers", "name"),
-    DOMAIN("domains", "name"),
-    PROFILE("profiles", "name"),
-    PROTECTION("protection/policies", "name");
+    HOST,
+    NODE,
+    DISK,
+    BUCKET,
+    TENANT,
+    ACCOUNT,
+    USER,
+    GROUP,
+    ROLE,
+    POLICY,
+    KEY,
+    TOKEN,
+    JOB,
+    REMOTE,
+    TIER,
+    DOMAIN,
+    PROFILE,
+    PROTECTION;
 
     /** The labels that mean a kind under every subject. */
     private static final Set<String> LABELS =
@@ -51,14 +68,6 @@ public enum LiveNames {
 
     /** Tenants choose names. One must not become an option or a file of arguments, or send commands to the terminal. */
     private static final Pattern HARMLESS = Pattern.compile("[\\p{L}\\p{N}_/][^\\p{C}\\p{Zl}\\p{Zp}]*");
-
-    private final String path;
-    private final String member;
-
-    LiveNames(String path, String member) {
-        this.path = path;
-        this.member = member;
-    }
 
     /** @param command a command of {@code coffer admin} */
     public static Optional<LiveNames> of(CommandSpec command, ArgSpec argument) {
@@ -98,9 +107,7 @@ public enum LiveNames {
             throws InterruptedException {
         FutureTask<List<String>> call = new FutureTask<>(() -> {
             try (AdminClient client = admin.client()) {
-                return items(client, account.isEmpty() ? AdminScopeCheck.OWN_ACCOUNT : account, prefix)
-                        .valueStream()
-                        .map(item -> item.path(member).asString(""))
+                return names(client, account.isEmpty() ? AdminScopeCheck.OWN_ACCOUNT : account, prefix)
                         .filter(HARMLESS.asMatchPredicate())
                         .toList();
             }
@@ -114,29 +121,56 @@ public enum LiveNames {
         }
     }
 
-    private JsonNode items(AdminClient client, String account, String prefix) throws AdminFailure {
-        Map<String, String> narrowed = prefix.isEmpty() ? Map.of() : Map.of("prefix", prefix);
+    private Stream<String> names(AdminClient client, String account, String prefix) throws AdminFailure {
+        Map<String, String> all = Map.of();
+        Map<String, String> narrowed = prefix.isEmpty() ? all : Map.of("prefix", prefix);
+        HostNames hosts = HostNames.of(client);
         return switch (this) {
-            case HOST, NODE, DISK -> HostNames.of(client).addTo(client.list(Map.of(), path));
-            case USER, GROUP, ROLE -> client.list(narrowed, "accounts", account, path);
-            case POLICY ->
-                client.list(narrowed, "accounts", account, path)
-                        .addAll(client.list(Map.of("builtIn", "true"), "accounts", account, path));
-            case KEY -> client.list(Map.of("users", "true"), path);
+            case HOST -> client.list(ListedNode.class, all, "nodes").stream().map(node -> hosts.host(node.nodeId()));
+            case NODE -> client.list(ListedNode.class, all, "nodes").stream().map(node -> hosts.node(node.nodeId()));
+            case DISK ->
+                client.list(ListedDisk.class, all, "disks").stream()
+                        .map(disk -> hosts.disk(disk.node(), disk.path(), disk.diskId()));
             case BUCKET -> buckets(client, narrowed);
-            case TENANT, ACCOUNT, TOKEN, JOB, REMOTE, TIER, DOMAIN, PROFILE, PROTECTION ->
-                client.list(Map.of(), path.split("/"));
+            case TENANT -> client.list(ListedTenant.class, all, "tenants").stream().map(ListedTenant::name);
+            case ACCOUNT -> client.list(ListedAccount.class, all, "accounts").stream().map(ListedAccount::name);
+            case USER ->
+                client.list(ListedUser.class, narrowed, "accounts", account, "users").stream()
+                        .map(ListedUser::name);
+            case GROUP ->
+                client.list(ListedUserGroup.class, narrowed, "accounts", account, "groups").stream()
+                        .map(ListedUserGroup::name);
+            case ROLE ->
+                client.list(ListedRole.class, narrowed, "accounts", account, "roles").stream()
+                        .map(ListedRole::name);
+            case POLICY ->
+                Stream.concat(
+                                client.list(ListedPolicy.class, narrowed, "accounts", account, "policies").stream(),
+                                client.list(
+                                        ListedPolicy.class, Map.of("builtIn", "true"), "accounts", account, "policies").stream())
+                        .map(ListedPolicy::name);
+            case KEY ->
+                client.list(ListedKey.class, Map.of("users", "true"), "keys").stream().map(ListedKey::accessKey);
+            case TOKEN -> client.list(ListedToken.class, all, "tokens").stream().map(ListedToken::id);
+            case JOB -> client.list(ListedJob.class, all, "jobs").stream().map(ListedJob::name);
+            case REMOTE -> client.list(ListedRemote.class, all, "remotes").stream().map(ListedRemote::name);
+            case TIER -> client.list(ListedTier.class, all, "tiers").stream().map(ListedTier::name);
+            case DOMAIN -> client.list(ListedDomain.class, all, "domains").stream().map(ListedDomain::name);
+            case PROFILE -> client.list(ListedProfile.class, all, "profiles").stream().map(ListedProfile::name);
+            case PROTECTION ->
+                client.list(ListedProtection.class, all, "protection", "policies").stream().map(ListedProtection::name);
         };
     }
 
-    private static JsonNode buckets(AdminClient client, Map<String, String> narrowed) throws AdminFailure {
+    /** All buckets, or the caller's own if it may not list all. */
+    private static Stream<String> buckets(AdminClient client, Map<String, String> narrowed) throws AdminFailure {
         try {
-            return client.list(narrowed, "buckets");
+            return client.list(ListedBucket.class, narrowed, "buckets").stream().map(ListedBucket::name);
         } catch (AdminFailure e) {
             if (!e.code().equals("AccessDenied")) {
                 throw e;
             }
-            return client.list(narrowed, "own-buckets");
+            return client.list(OwnBucket.class, narrowed, "own-buckets").stream().map(OwnBucket::name);
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,8 +29,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer cluster}: separate processes on this host, the same way a rack runs them. */
 @Command(
@@ -326,20 +325,23 @@ public final class ClusterCommand extends CommandFamily {
         return line.state().name().toLowerCase(Locale.ROOT);
     }
 
-    private static ArrayNode document(List<LocalCluster.Line> lines) {
-        ArrayNode document = JsonMapper.shared().createArrayNode();
-        for (LocalCluster.Line line : lines) {
-            ObjectNode item = document.addObject();
-            item.put("name", line.node().name());
-            item.put("role", line.node().command());
-            item.put("address", line.node().shownAddress());
-            if (line.pid().isPresent()) {
-                item.put("pid", line.pid().get());
-            } else {
-                item.putNull("pid");
-            }
-            item.put("state", state(line));
-        }
-        return document;
+    /** A node in the output of {@code --json}. */
+    private record NodeJson(
+            String name,
+            String role,
+            String address,
+            @Nullable Long pid,
+            String state) {}
+
+    private static String document(List<LocalCluster.Line> lines) {
+        return JsonMapper.shared()
+                .writeValueAsString(lines.stream()
+                        .map(line -> new NodeJson(
+                                line.node().name(),
+                                line.node().command(),
+                                line.node().shownAddress(),
+                                line.pid().orElse(null),
+                                state(line)))
+                        .toList());
     }
 }

@@ -6,14 +6,16 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.api.admin.cluster.ClusterJson.ListedVolume;
+import io.coffer.gateway.api.admin.hardware.ListedNode;
+import io.coffer.gateway.api.admin.hardware.TokenOperations.CreatedToken;
 import io.coffer.gateway.core.outbound.Trust;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.StreamSupport;
-import tools.jackson.databind.JsonNode;
 
 /** Announces added and removed nodes to the cluster through its admin interface. Used by one command. */
 final class Membership implements AutoCloseable {
@@ -37,7 +39,8 @@ final class Membership implements AutoCloseable {
 
     /** A token with which a node joins. */
     String invite(Node.Role role) throws AdminFailure {
-        return client.post(Map.of("role", role.word()), "tokens").path("token").asString();
+        return client.post(CreatedToken.class, Map.of("role", role.word()), "tokens")
+                .token();
     }
 
     /** Gives a metaserver its share of the metadata groups. */
@@ -49,22 +52,24 @@ final class Membership implements AutoCloseable {
     void awaitAbsence(ClusterNode gateway, Duration atMost) throws AdminFailure, InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();
         while (System.nanoTime() < deadline
-                && client.list(Map.of(), "nodes")
-                        .valueStream()
-                        .anyMatch(known -> known.path("name").asString("").equals(gateway.name())
-                                && known.path("state").asString("").equals("UP"))) {
+                && nodes().stream()
+                        .anyMatch(known -> known.name().equals(gateway.name())
+                                && known.state().equals("UP"))) {
             Thread.sleep(POLL);
         }
     }
 
     /** Whether the cluster still knows a node. */
     boolean has(ClusterNode node) throws AdminFailure {
-        return StreamSupport.stream(client.list(Map.of(), "nodes").spliterator(), false)
-                .anyMatch(known -> known.path("name").asString("").equals(node.name()));
+        return nodes().stream().anyMatch(known -> known.name().equals(node.name()));
+    }
+
+    private List<ListedNode> nodes() throws AdminFailure {
+        return client.list(ListedNode.class, Map.of(), "nodes");
     }
 
     /**
-     * Has everything that is on a node moved to others.
+     * Begins to move a node's data or metadata groups to other nodes.
      *
      * @throws StartException if there are too few others
      */
@@ -76,26 +81,26 @@ final class Membership implements AutoCloseable {
                 client.tell("POST", "nodes", node.name(), "drain");
             }
             case METASERVER -> {
-                // Only where it is being emptied it isn't taken in again by groups that have few members.
+                // The drain comes first, because groups with too few members would otherwise add it again.
                 client.tell("POST", "nodes", node.name(), "drain");
                 client.tell("DELETE", "metaservers", node.name());
             }
         }
     }
 
-    /** Each member of a volume is on another dataserver. */
+    /** Checks that enough dataservers remain, because each member of a volume needs a different one. */
     private void requireOthers(ClusterNode leaving) throws AdminFailure, StartException {
         int width = 0;
-        for (JsonNode volume : client.list(Map.of(), "volumes")) {
-            width = Math.max(width, volume.path("members").size());
+        for (ListedVolume volume : client.list(ListedVolume.class, Map.of(), "volumes")) {
+            width = Math.max(width, volume.members().size());
         }
         Set<String> others = new HashSet<>();
-        for (JsonNode node : client.list(Map.of(), "nodes")) {
-            boolean takesData = node.path("role").asString("").equals(leaving.command())
-                    && node.path("state").asString("").equals("UP")
-                    && !node.path("draining").asBoolean(false);
-            if (takesData && !node.path("name").asString("").equals(leaving.name())) {
-                others.add(node.path("name").asString(""));
+        for (ListedNode node : nodes()) {
+            boolean takesData = node.role().equals(leaving.command())
+                    && node.state().equals("UP")
+                    && !node.draining();
+            if (takesData && !node.name().equals(leaving.name())) {
+                others.add(node.name());
             }
         }
         if (others.size() < width) {
@@ -105,9 +110,9 @@ final class Membership implements AutoCloseable {
     }
 
     /**
-     * Takes a node out of the cluster as soon as nothing is on it any more. That is for good: it never comes back as this one.
+     * Removes a node from the cluster permanently, as soon as it is empty.
      *
-     * @throws StartException if it still has something after that time; it goes on moving
+     * @throws StartException if it is not empty after that time; its drain continues
      */
     void removeWhenEmpty(ClusterNode node, Duration atMost) throws AdminFailure, StartException, InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();

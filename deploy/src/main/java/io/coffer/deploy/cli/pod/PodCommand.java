@@ -12,6 +12,7 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.migration.MigrationNotice;
 import io.coffer.deploy.migration.MigrationPlan;
 import io.coffer.deploy.single.StoreMigration;
+import io.coffer.gateway.api.admin.hardware.TokenOperations.CreatedToken;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
@@ -244,10 +245,9 @@ public final class PodCommand implements Callable<Integer> {
             for (URI admin : admins) {
                 try (AdminClient client = new AdminClient(
                         admin, root.accessKey(), root.secretKey(), Trust.SYSTEM, InstantSource.system())) {
-                    String sealed = client.post(
-                                    Map.of("role", "metaserver", "ttl", TOKEN_LIFE, "sealFor", name), "tokens")
-                            .path("token")
-                            .asString("");
+                    Map<String, String> wanted = Map.of("role", "metaserver", "ttl", TOKEN_LIFE, "sealFor", name);
+                    String sealed =
+                            client.post(CreatedToken.class, wanted, "tokens").token();
                     return Invitation.open(sealed, client.secretKey(), name, random)
                             .text();
                 } catch (GeneralSecurityException e) {

@@ -3,15 +3,16 @@ package io.coffer.deploy.cli.setup;
 import io.coffer.common.id.DiskClass;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.dataserver.disk.DiskLabel;
-import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Proposes a class for each new disk, and lets the operator correct it, because virtual machines and controllers often report the wrong kind of disk. */
 final class ClassChoice {
@@ -133,18 +134,25 @@ final class ClassChoice {
                 || disk.directory().orElseThrow().equals(DiskPaths.canonical(name));
     }
 
+    /** A disk's class in the table and in the document. */
+    private record ClassRow(String directory, String serial, String detected, String diskClass) {}
+
     private void show(Map<DiskSurvey.Verdict, DiskClass> classes) {
-        ArrayNode rows = dialogue.document().putArray("classes");
-        classes.forEach((disk, diskClass) -> rows.addObject()
-                .put("directory", disk.directory().orElseThrow().toString())
-                .put("serial", disk.device().map(BlockDevice::serial).orElse(""))
-                .put(
-                        "detected",
-                        survey.rotates(disk)
-                                .map(rotates -> rotates ? "hard disk" : "flash")
-                                .orElse("unknown"))
-                .put("diskClass", diskClass.name()));
-        dialogue.say(Table.of(rows, List.of("directory", "serial?", "detected", "diskClass")));
+        List<ClassRow> rows = new ArrayList<>();
+        classes.forEach((disk, diskClass) -> rows.add(new ClassRow(
+                disk.directory().orElseThrow().toString(),
+                disk.device().map(BlockDevice::serial).orElse(""),
+                survey.rotates(disk)
+                        .map(rotates -> rotates ? "hard disk" : "flash")
+                        .orElse("unknown"),
+                diskClass.name())));
+        dialogue.document().set("classes", JsonMapper.shared().valueToTree(rows));
+        dialogue.say(Columns.of(ClassRow.class)
+                .add("directory", ClassRow::directory)
+                .optional("serial", ClassRow::serial)
+                .add("detected", ClassRow::detected)
+                .add("disk class", ClassRow::diskClass)
+                .format(rows));
     }
 
     /** Writes the class into the directory that will become the disk. */

@@ -14,11 +14,14 @@ import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.HostDefaults;
+import io.coffer.deploy.client.Answers.Unreadable;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.DataserverVoice;
+import io.coffer.gateway.api.admin.hardware.DiskOperations.ListedDisk;
+import io.coffer.gateway.api.admin.hardware.ReturnRoute.Returnable;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.tls.TlsIdentity;
 import java.io.IOException;
@@ -31,7 +34,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -77,7 +79,7 @@ sealed interface ClusterDisks extends AutoCloseable {
     }
 
     /**
-     * The same for a disk that is not on the cluster map. Only the store's history of drives tells a removed one from one that was added after the backup
+     * The reason why the store may need a disk that is not on the cluster map. Only the store's history of drives tells a removed one from one that was added after the backup
      * that the store was restored from.
      */
     private static Optional<String> needOfUnlisted(DiskIdentity disk, boolean isInHistory) {
@@ -115,7 +117,7 @@ sealed interface ClusterDisks extends AutoCloseable {
                 : new AsDataserver(new DataserverVoice(identity, config), identity.node());
     }
 
-    /** Empty also if the admin API is down with the service, or refuses the key. */
+    /** Uses this host's admin key. The result is empty if the host has none, or if the admin API is unreachable or refuses the key. */
     private static Optional<ClusterDisks> withHostKey(Machine machine, NodeId node) throws IOException {
         Optional<HostDefaults> host =
                 HostDefaults.read(machine.path(HostDefaults.DIRECTORY).toFile());
@@ -181,67 +183,55 @@ sealed interface ClusterDisks extends AutoCloseable {
     record ByAdmin(AdminClient admin, String node) implements ClusterDisks {
         @Override
         public List<Known> list() throws SetupException {
-            try {
-                return admin.list(Map.of(), "disks")
-                        .valueStream()
-                        .filter(disk ->
-                                node.isEmpty() || disk.path("nodeId").asString().equals(node))
-                        .filter(disk -> !disk.path("path").asString().isEmpty())
-                        .map(disk -> new Known(
-                                disk.path("diskId").asString(),
-                                directory(disk.path("path").asString()),
-                                disk.path("serial").asString(""),
-                                classOf(disk),
-                                Disk.State.valueOf(disk.path("state").asString()),
-                                disk.path("draining").asBoolean(),
-                                disk.path("volumes").asInt(),
-                                disk.path("unreadableVolumes").asInt()))
-                        .toList();
-            } catch (AdminFailure e) {
-                throw new SetupException(String.valueOf(e.getMessage()));
-            }
+            return disks().stream()
+                    .filter(disk -> node.isEmpty() || disk.nodeId().equals(node))
+                    .filter(disk -> !disk.path().isEmpty())
+                    .map(disk -> new Known(
+                            disk.diskId(),
+                            directory(disk.path()),
+                            disk.serial(),
+                            DiskClass.fromStored(disk.diskClass()),
+                            Disk.State.valueOf(disk.state()),
+                            disk.draining(),
+                            disk.volumes(),
+                            disk.unreadableVolumes()))
+                    .toList();
         }
 
         @Override
         public List<DiskClass> classes() throws SetupException {
-            try {
-                return admin.list(Map.of(), "disks")
-                        .valueStream()
-                        .map(ByAdmin::classOf)
-                        .distinct()
-                        .toList();
-            } catch (AdminFailure e) {
-                throw new SetupException(String.valueOf(e.getMessage()));
-            }
+            return disks().stream()
+                    .map(disk -> DiskClass.fromStored(disk.diskClass()))
+                    .distinct()
+                    .toList();
         }
 
         @Override
         public Optional<String> need(DiskIdentity identity) throws SetupException {
-            try {
-                for (JsonNode disk : admin.list(Map.of(), "disks")) {
-                    if (disk.path("diskId").asString().equals(identity.disk().toString())) {
-                        String path = disk.path("path").asString();
-                        return ClusterDisks.need(
-                                path,
-                                path.isEmpty() || disk.path("draining").asBoolean(),
-                                disk.path("volumes").asInt(),
-                                disk.path("unreadableVolumes").asInt());
-                    }
+            String id = identity.disk().toString();
+            for (ListedDisk disk : disks()) {
+                if (disk.diskId().equals(id)) {
+                    return ClusterDisks.need(
+                            disk.path(),
+                            disk.path().isEmpty() || disk.draining(),
+                            disk.volumes(),
+                            disk.unreadableVolumes());
                 }
-                String id = identity.disk().toString();
-                return needOfUnlisted(
-                        identity,
-                        admin.get("disks", id, "returnable")
-                                .path("diskId")
-                                .asString("")
-                                .equals(id));
-            } catch (AdminFailure e) {
+            }
+            try {
+                Returnable verdict = admin.get(Returnable.class, "disks", id, "returnable");
+                return needOfUnlisted(identity, verdict.diskId().equals(id));
+            } catch (AdminFailure | Unreadable e) {
                 throw new SetupException(String.valueOf(e.getMessage()));
             }
         }
 
-        private static DiskClass classOf(JsonNode disk) {
-            return DiskClass.fromStored(disk.path("diskClass").asString(""));
+        private List<ListedDisk> disks() throws SetupException {
+            try {
+                return admin.list(ListedDisk.class, Map.of(), "disks");
+            } catch (AdminFailure | Unreadable e) {
+                throw new SetupException(String.valueOf(e.getMessage()));
+            }
         }
 
         /** A single-node deployment keeps its chunks in a subdirectory of the configured path. */

@@ -1,12 +1,12 @@
 package io.coffer.deploy.cli.setup;
 
-import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -107,21 +107,33 @@ final class Dialogue {
         say("%-9s%-7s %s".formatted(result, check, detail));
     }
 
+    /** A disk in the table and in the document. */
+    private record DiskRow(String device, String serial, long bytes, String action, String directory, String reason) {}
+
     void disks(List<DiskSurvey.Verdict> verdicts) {
-        ArrayNode rows = document.putArray("disks");
-        verdicts.forEach(verdict -> rows.addObject()
-                .put("device", verdict.device().map(BlockDevice::path).orElse(""))
-                .put("serial", verdict.device().map(BlockDevice::serial).orElse(""))
-                .put("bytes", verdict.bytes())
-                .put("action", verdict.action().toString())
-                .put("directory", verdict.directory().map(Object::toString).orElse(""))
-                .put("reason", verdict.reason()));
-        say("\n" + Table.of(rows, List.of("device", "serial", "bytes", "action", "directory", "reason")));
+        List<DiskRow> rows = verdicts.stream()
+                .map(verdict -> new DiskRow(
+                        verdict.device().map(BlockDevice::path).orElse(""),
+                        verdict.device().map(BlockDevice::serial).orElse(""),
+                        verdict.bytes(),
+                        verdict.action().toString(),
+                        verdict.directory().map(Object::toString).orElse(""),
+                        verdict.reason()))
+                .toList();
+        document.set("disks", JsonMapper.shared().valueToTree(rows));
+        Columns<DiskRow> columns = Columns.of(DiskRow.class)
+                .add("device", DiskRow::device)
+                .add("serial", DiskRow::serial)
+                .bytes("bytes", DiskRow::bytes)
+                .add("action", DiskRow::action)
+                .add("directory", DiskRow::directory)
+                .add("reason", DiskRow::reason);
+        say("\n" + columns.format(rows));
         DiskSurvey.sharedDrives(verdicts).forEach(warning -> warn("drives", warning));
         DiskSurvey.shingledDrives(verdicts).forEach(warning -> warn("drives", warning));
     }
 
-    /** Tells of a step before it changes the host. */
+    /** Announces a step that is about to change the host. */
     void change(String step) {
         document.put("changed", true);
         say(step);

@@ -7,7 +7,9 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.CodeOption;
 import io.coffer.deploy.cli.admin.client.HostDefaults;
 import io.coffer.deploy.cli.admin.host.UpgradeCommand;
+import io.coffer.deploy.client.Answers.Unreadable;
 import io.coffer.deploy.config.CombinedConfig;
+import io.coffer.gateway.api.admin.hardware.HostJson.ShownHost;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
@@ -132,11 +134,9 @@ public final class RestartCommand implements Callable<Integer> {
 
     private static boolean isInMaintenance(Answer shown) throws SetupException {
         try {
-            return !JsonReader.tree(shown.text())
-                    .at("/host/maintenanceUntil")
-                    .asString("")
-                    .isEmpty();
-        } catch (JsonException e) {
+            ShownHost host = io.coffer.deploy.client.Answers.read(ShownHost.class, JsonReader.tree(shown.text()));
+            return !host.host().maintenanceUntil().isEmpty();
+        } catch (JsonException | Unreadable e) {
             throw new SetupException("the cluster's description of this host is not readable: " + e.getMessage());
         }
     }
@@ -165,9 +165,11 @@ public final class RestartCommand implements Callable<Integer> {
             int exitCode = Execution.of(command.parseArgs(words));
             return new Answer(exitCode == ExitCode.OK, "", output.toString().strip());
         } catch (CommandLine.PicocliException e) {
-            return e.getCause() instanceof AdminFailure failure
-                    ? new Answer(false, failure.code(), String.valueOf(failure.getMessage()))
-                    : new Answer(false, "", String.valueOf(e.getMessage()));
+            return switch (e.getCause()) {
+                case AdminFailure failure -> new Answer(false, failure.code(), String.valueOf(failure.getMessage()));
+                case Unreadable unreadable -> new Answer(false, "", String.valueOf(unreadable.getMessage()));
+                case null, default -> new Answer(false, "", String.valueOf(e.getMessage()));
+            };
         }
     }
 }

@@ -12,6 +12,7 @@ import io.coffer.deploy.cli.admin.protection.RecoveryKeyCommand;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.api.admin.hardware.TokenOperations.CreatedToken;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.URI;
@@ -235,11 +236,10 @@ public final class SetupCommand extends HostCommand {
                 Trust.ofPemAndSystem(authority.get().getBytes(StandardCharsets.US_ASCII)),
                 machine.clock()::now)) {
             share(shared(answers), admin);
-            String line = admin.post(Map.of("role", "host"), "tokens")
-                    .path("joinLine")
-                    .asString();
+            String line = admin.post(CreatedToken.class, Map.of("role", "host"), "tokens")
+                    .joinLine();
             dialogue.document().put("joinLine", line);
-            // After all that can fail, because a repeated run would show another key.
+            // The key is shown after every step that can fail, because a repeated run would show another key.
             showRecoveryKey(admin, dialogue);
             dialogue.say("\nRun this line as root on each further host within an hour. Guard it like the root key.");
             dialogue.say("'" + NEW_LINE + "' prints a new one.\n\n" + line);

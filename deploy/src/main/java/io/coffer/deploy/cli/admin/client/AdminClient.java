@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ import tools.jackson.databind.node.ArrayNode;
  * <p>An answer with a secret makes the file of standard output private, before any command can print it there.
  */
 public final class AdminClient implements AutoCloseable {
-    /** Any will do; the interface takes every region. */
+    /** The region that requests are signed for. The admin API accepts any region. */
     public static final String REGION = "us-east-1";
 
     private static final List<String> NAMED_WITH_SLASHES = List.of("disks", "hosts", "orphans");
@@ -85,7 +86,7 @@ public final class AdminClient implements AutoCloseable {
         return Answers.read(type, get(path));
     }
 
-    /** The form of the secret that has signed the last call. */
+    /** The secret key in the form in which it has signed the last call. */
     public String secretKey() {
         return store.secretKey();
     }
@@ -104,24 +105,29 @@ public final class AdminClient implements AutoCloseable {
         return require(send("POST", document, path));
     }
 
-    /** A call that answers nothing. */
+    /** A POST, whose answer is read as the record of its route. */
+    public <T extends Record> T post(Class<T> type, Map<String, ?> document, String... path) throws AdminFailure {
+        return Answers.read(type, post(document, path));
+    }
+
+    /** Sends a request without a body, and ignores its answer. */
     public void tell(String method, String... path) throws AdminFailure {
         ask(method, Map.of(), path);
     }
 
-    /** A call that may answer something; null when it doesn't. */
+    /** Sends a request without a body. Returns null if the answer is empty. */
     @Nullable
     public JsonNode ask(String method, Map<String, String> parameters, String... path) throws AdminFailure {
         return call(method, path, parameters, NO_BODY);
     }
 
-    /** Sets what is at the path. */
+    /** Stores a document with PUT. */
     public void put(Map<String, ?> document, String... path) throws AdminFailure {
         send("PUT", document, path);
     }
 
     /**
-     * Sets what is at the path in the place of one revision. Call it within {@link #edit}.
+     * Stores a document with PUT, provided that the stored one still has this revision. Call it within {@link #edit}.
      *
      * @param revision empty if the store's release has none
      */
@@ -152,7 +158,7 @@ public final class AdminClient implements AutoCloseable {
                 RequestError.PRECONDITION_FAILED.code());
     }
 
-    /** A call with a body that may answer something; null when it doesn't. */
+    /** Sends a document. Returns null if the answer is empty. */
     public @Nullable JsonNode send(String method, Map<String, ?> document, String... path) throws AdminFailure {
         return call(method, path, Map.of(), JSON.writeValueAsString(document).getBytes(StandardCharsets.UTF_8));
     }
@@ -192,10 +198,10 @@ public final class AdminClient implements AutoCloseable {
     /** Reads one page of a list. */
     public Page page(String method, Map<String, ?> parameters, String... path) throws AdminFailure {
         JsonNode page = require(call(method, path, parameters, NO_BODY));
-        return new Page(page.path("items"), page.path("next").asString(""));
+        return new Page(Answers.items(page), page.path("next").asString(""));
     }
 
-    /** Hands on the items of a list, page after page. */
+    /** Passes the items of a list to the consumer, one page at a time. */
     public void pages(Map<String, ?> parameters, Consumer<JsonNode> items, String... path) throws AdminFailure {
         Map<String, Object> asked = new LinkedHashMap<>(parameters);
         String after;
@@ -320,11 +326,11 @@ public final class AdminClient implements AutoCloseable {
     private @Nullable JsonNode answer(int status, byte[] body) throws AdminFailure {
         JsonNode answer = parse(body);
         if (status / 100 != 2) {
-            JsonNode error = answer == null ? JSON.createObjectNode() : answer.path("error");
-            String message = error.path("message").asString("");
-            throw message.isEmpty()
-                    ? strange("status " + status)
-                    : new AdminFailure(message, error.path("code").asString(""));
+            throw Optional.ofNullable(answer)
+                    .flatMap(Answers::failure)
+                    .filter(failure -> !failure.message().isEmpty())
+                    .map(failure -> new AdminFailure(failure.message(), failure.code()))
+                    .orElseGet(() -> strange("status " + status));
         }
         return answer;
     }
@@ -352,7 +358,7 @@ public final class AdminClient implements AutoCloseable {
                                     .formatted(Failures.reason(e))
                             : Failures.reason(e) + " (if it has no TLS, the address is http://…)");
         } catch (IOException e) {
-            // A server that speaks TLS alone hangs up on anything else.
+            // A server that requires TLS closes a plain connection without an answer.
             throw unreachable(e.getMessage()
                     + ("http".equalsIgnoreCase(server.getScheme())
                             ? " (if it has TLS, the address is https://…)"

@@ -2,8 +2,12 @@ package io.coffer.deploy.cli.admin.client;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.Hmacs;
+import io.coffer.deploy.client.Answers;
 import io.coffer.deploy.client.SessionSource;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes.PassedSession;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes.SecondFactorState;
+import io.coffer.gateway.api.admin.route.Sender;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;
@@ -34,7 +38,7 @@ public final class CodeSessions implements SessionSource {
     private final String cache;
 
     private String unusedCode;
-    private @Nullable JsonNode session;
+    private @Nullable PassedSession session;
 
     /** A call that reads a code and sends it. */
     @FunctionalInterface
@@ -60,9 +64,9 @@ public final class CodeSessions implements SessionSource {
                 : new StoreClient.Target(
                         own.address(),
                         own.region(),
-                        session.path("accessKey").asString(""),
-                        session.path("secretKey").asString(""),
-                        session.path("sessionToken").asString(""),
+                        session.accessKey(),
+                        session.secretKey(),
+                        session.sessionToken(),
                         own.trust(),
                         own.clock());
     }
@@ -71,22 +75,23 @@ public final class CodeSessions implements SessionSource {
     public boolean recoverFrom(String errorCode) throws IOException {
         boolean required = errorCode.equals(RequestError.SECOND_FACTOR_REQUIRED.code());
         if (session != null && (required || ENDED.contains(errorCode))) {
-            keep(null);
+            store(null);
             return true;
         }
         if (!required || !key.sessionToken().isEmpty()) {
             return false;
         }
         try (AdminClient client = new AdminClient(key)) {
-            if (!client.get("second-factor").path("enrolled").asBoolean()) {
+            if (!client.get(SecondFactorState.class, "second-factor").enrolled()) {
                 throw new IOException(
                         "this needs a one-time code, but the owner of the key has no device. Run 'coffer admin second-factor enrol', or ask a full operator to run it for you");
             }
-            String person = client.get("whoami").path("user").asString("");
-            keep(untilAccepted(() -> client.post(
+            String person = client.get(Sender.class, "whoami").user();
+            JsonNode issued = untilAccepted(() -> client.post(
                     Map.of("oneTimeCode", code("One-time code of " + (person.isEmpty() ? "the root" : person))),
                     "second-factor",
-                    "session")));
+                    "session"));
+            keep(Answers.read(PassedSession.class, issued));
             return true;
         } catch (AdminFailure e) {
             throw new IOException(e.getMessage(), e);
@@ -118,8 +123,17 @@ public final class CodeSessions implements SessionSource {
         }
     }
 
+    public void keep(JsonNode issued) {
+        keep(Answers.read(PassedSession.class, issued));
+    }
+
+    /** Signs the further calls of this command, and those of later commands, with this session. */
+    public void keep(PassedSession issued) {
+        store(issued);
+    }
+
     /** @param issued null to forget the session */
-    public void keep(@Nullable JsonNode issued) {
+    private void store(@Nullable PassedSession issued) {
         session = issued;
         if (cache.isEmpty()) {
             return;
@@ -142,18 +156,16 @@ public final class CodeSessions implements SessionSource {
     }
 
     /** A file that is missing or damaged only costs another code. */
-    private @Nullable JsonNode kept() {
+    private @Nullable PassedSession kept() {
         if (cache.isEmpty() || !new File(cache, DIRECTORY).isDirectory()) {
             return null;
         }
         try {
-            JsonNode found = JsonReader.tree(new String(
-                    RealFileSystem.portable(cache).readSmall(file(), MAX_FILE_BYTES), StandardCharsets.UTF_8));
-            return Instant.parse(found.path("expires").asString(""))
-                            .isAfter(key.clock().instant())
-                    ? found
-                    : null;
-        } catch (IOException | JsonException | DateTimeException e) {
+            byte[] bytes = RealFileSystem.portable(cache).readSmall(file(), MAX_FILE_BYTES);
+            PassedSession found =
+                    Answers.read(PassedSession.class, JsonReader.tree(new String(bytes, StandardCharsets.UTF_8)));
+            return Instant.parse(found.expires()).isAfter(key.clock().instant()) ? found : null;
+        } catch (IOException | JsonException | Answers.Unreadable | DateTimeException e) {
             return null;
         }
     }

@@ -4,18 +4,30 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.access.browser.ConsoleSettings;
+import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
+import io.coffer.gateway.api.admin.config.ConfigRoutes.ConfigInEffect;
+import io.coffer.gateway.api.admin.delivery.HostOperations.Delivery;
+import io.coffer.gateway.api.admin.hardware.ListedNode;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedRole;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownRole;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes.ListedView;
+import io.coffer.gateway.api.admin.remote.ReplicationRoutes.ListedReplication;
+import io.coffer.gateway.api.admin.remote.ResidencyRoutes.ListedExit;
+import io.coffer.gateway.api.admin.storage.BucketJson.ListedBucket;
+import io.coffer.gateway.api.admin.storage.ProtectionOperations.ListedProtection;
 import io.coffer.gateway.core.policy.IpRange;
 import io.coffer.gateway.core.policy.Pinning;
 import io.coffer.gateway.core.policy.PrincipalName;
 import io.coffer.gateway.core.policy.TrustPolicy;
+import io.coffer.gateway.feature.config.SettingsSurvey.SettingInEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
+import java.util.stream.Stream;
 
 /**
  * Finds the parts of a store that this release's changes of behaviour affect. It runs in the command and asks only routes that the previous
@@ -32,7 +44,7 @@ final class ChangedBehaviour {
 
     private static final int MAX_NAMES = 10;
 
-    /** Each bucket takes requests of its own. */
+    /** The most buckets that are checked, because each takes several requests. */
     private static final int MAX_BUCKETS = 1000;
 
     private static final String METRICS_FROM = "admin.console.metrics-from";
@@ -60,7 +72,8 @@ final class ChangedBehaviour {
         changes.ofDelivery();
         changes.ofViews();
         changes.ofTrustPolicies();
-        JsonNode settings = client.get("config").path("items");
+        List<SettingInEffect> settings =
+                client.get(ConfigInEffect.class, "config").items();
         changes.ofTrustedRanges(settings);
         changes.ofSwift(settings);
         changes.ofPods();
@@ -71,16 +84,15 @@ final class ChangedBehaviour {
     }
 
     private void ofDelivery() throws AdminFailure {
-        JsonNode page = client.getWith(Map.of("limit", MAX_BUCKETS), "buckets");
+        AdminClient.Page page = client.page("GET", Map.of("limit", MAX_BUCKETS), "buckets");
         List<String> linked = new ArrayList<>();
         List<String> published = new ArrayList<>();
         List<String> unread = new ArrayList<>();
-        for (JsonNode bucket : page.path("items")) {
-            String name = bucket.path("name").asString("");
+        for (ListedBucket bucket : Answers.readAll(ListedBucket.class, page.items())) {
+            String name = bucket.name();
             try {
-                String policy = client.get("buckets", name, "delivery")
-                        .path("effectivePolicy")
-                        .asString("");
+                String policy = client.get(Delivery.class, "buckets", name, "delivery")
+                        .effectivePolicy();
                 if (policy.equals("public")) {
                     published.add(name);
                 }
@@ -93,7 +105,7 @@ final class ChangedBehaviour {
                 }
             }
         }
-        if (!page.path("next").asString("").isEmpty()) {
+        if (!page.next().isEmpty()) {
             unread.addFirst("those after the first " + MAX_BUCKETS);
         }
         addNamed(
@@ -110,12 +122,12 @@ final class ChangedBehaviour {
     }
 
     private boolean hasDelivery(String bucket, String list) throws AdminFailure {
-        return !client.get("buckets", bucket, "delivery", list).path("items").isEmpty();
+        return !Answers.items(client.get("buckets", bucket, "delivery", list)).isEmpty();
     }
 
     private void ofViews() throws AdminFailure {
         addNamed(
-                names("name", _ -> true, "views"),
+                list(ListedView.class, "views").map(ListedView::name).toList(),
                 "the views %s are no longer public, and need the permissions for former versions."
                         + " Give other readers a key from 'coffer admin key create --own --purpose read --bucket VIEW'");
     }
@@ -123,16 +135,18 @@ final class ChangedBehaviour {
     private void ofTrustPolicies() throws AdminFailure {
         List<String> roles = new ArrayList<>();
         List<String> open = new ArrayList<>();
-        for (String account : names("name", _ -> true, "accounts")) {
-            for (String role : names("name", _ -> true, "accounts", account, "roles")) {
-                String trust = client.get("accounts", account, "roles", role)
-                        .path("trustPolicy")
-                        .toString();
-                if (namesNobody(TrustPolicy.parseStored(trust))) {
-                    roles.add(role + '@' + account);
+        for (String account :
+                list(ListedAccount.class, "accounts").map(ListedAccount::name).toList()) {
+            for (ListedRole role : client.list(ListedRole.class, Map.of(), "accounts", account, "roles")) {
+                TrustPolicy trust =
+                        TrustPolicy.parseStored(client.get(ShownRole.class, "accounts", account, "roles", role.name())
+                                .trustPolicy()
+                                .toString());
+                if (namesNobody(trust)) {
+                    roles.add(role.name() + '@' + account);
                 }
-                if (!TrustPolicy.parseStored(trust).openProviders().isEmpty()) {
-                    open.add(role + '@' + account);
+                if (!trust.openProviders().isEmpty()) {
+                    open.add(role.name() + '@' + account);
                 }
             }
         }
@@ -160,7 +174,7 @@ final class ChangedBehaviour {
     private boolean exists(Entity named) throws AdminFailure {
         String account = named.account().value();
         try {
-            if (!client.get("accounts", account).path("name").asString("").equals(named.name())) {
+            if (!client.get(ListedAccount.class, "accounts", account).name().equals(named.name())) {
                 client.get("accounts", account, named.kind().word() + 's', named.name());
             }
             return true;
@@ -172,11 +186,11 @@ final class ChangedBehaviour {
         }
     }
 
-    private void ofTrustedRanges(JsonNode settings) {
+    private void ofTrustedRanges(List<SettingInEffect> settings) {
         List<String> refused = new ArrayList<>();
-        for (JsonNode setting : settings) {
-            String key = setting.path("key").asString("");
-            for (String range : setting.path("value").asString("").split(", ", -1)) {
+        for (SettingInEffect setting : settings) {
+            String key = setting.key();
+            for (String range : setting.value().split(", ", -1)) {
                 boolean isPublished = key.equals(METRICS_FROM) && ConsoleSettings.EVERYBODY.contains(range);
                 if (TRUSTING.contains(key)
                         && !isPublished
@@ -190,31 +204,30 @@ final class ChangedBehaviour {
                 "a host does not start with a trusted range that is wider than /8, or /32 for IPv6. Name your own networks in place of %s");
     }
 
-    /** Only a look at every object would find the large ones. */
-    private void ofSwift(JsonNode settings) {
+    /** Notes every store that serves Swift, because finding its large objects would take a scan of all objects. */
+    private void ofSwift(List<SettingInEffect> settings) {
         addNamed(
-                settings.valueStream()
-                        .filter(setting -> setting.path("key").asString("").equals("swift.address"))
-                        .map(setting -> setting.path("value").asString(""))
+                settings.stream()
+                        .filter(setting -> setting.key().equals("swift.address"))
+                        .map(SettingInEffect::value)
                         .filter(address -> !address.isEmpty())
                         .toList(),
                 "this store serves Swift at %s. Its segmented large objects are now refused to all other protocols, and to replication into another kind of store."
                         + " If those need one, join it by copying it onto its own name with Swift");
     }
 
-    /** The earlier Helm chart took a pod's name as its host, and the store does not know the machines. */
+    /** The earlier Helm chart used a pod's name as its host, so the store cannot tell whether its pods run on different machines. */
     private void ofPods() throws AdminFailure {
-        boolean podsAreHosts = client.list(Map.of(), "nodes").valueStream().anyMatch(node -> {
-            Matcher pod = POD_ADDRESS.matcher(node.path("address").asString(""));
-            return pod.matches() && node.path("location").asString("").endsWith("/" + pod.group(1));
+        boolean podsAreHosts = list(ListedNode.class, "nodes").anyMatch(node -> {
+            Matcher pod = POD_ADDRESS.matcher(node.address());
+            return pod.matches() && node.location().endsWith("/" + pod.group(1));
         });
         if (podsAreHosts) {
             addNamed(
-                    names(
-                            "name",
-                            policy -> policy.path("across").asString("").equals("host"),
-                            "protection",
-                            "policies"),
+                    list(ListedProtection.class, "protection", "policies")
+                            .filter(policy -> policy.across().equals("host"))
+                            .map(ListedProtection::name)
+                            .toList(),
                     "the Helm chart counts all pods on one machine as one host, so the protection policies %s need as many machines as they needed pods."
                             + " Check with 'kubectl get pods -o wide', and spread the pods first, or writes may fail");
         }
@@ -223,11 +236,11 @@ final class ChangedBehaviour {
     private void ofReplication() throws AdminFailure {
         List<String> foreign = new ArrayList<>();
         List<String> unversioned = new ArrayList<>();
-        for (JsonNode one : client.list(Map.of(), "replication")) {
-            String destination = one.path("destination").asString("");
-            if (one.path("kind").asString("").equals("foreign")) {
+        for (ListedReplication one : client.list(ListedReplication.class, Map.of(), "replication")) {
+            String destination = one.destination();
+            if (one.kind().equals("foreign")) {
                 foreign.add(destination);
-                if (one.path("warnings").toString().contains("no versioning")) {
+                if (one.warnings().stream().anyMatch(warning -> warning.contains("no versioning"))) {
                     unversioned.add(destination);
                 }
             }
@@ -243,18 +256,16 @@ final class ChangedBehaviour {
 
     private void ofResidency() throws AdminFailure {
         addNamed(
-                names("bucket", exit -> !exit.path("allowed").asBoolean(), "residency"),
+                list(ListedExit.class, "residency")
+                        .filter(exit -> !exit.allowed())
+                        .map(ListedExit::bucket)
+                        .toList(),
                 "replication out of a bucket's sites waits until an operator allows it, as for the buckets %s."
                         + " 'coffer admin residency list' names their destinations. Allow or stop each");
     }
 
-    /** Returns one member of each affected item of a list route. */
-    private List<String> names(String member, Predicate<JsonNode> affected, String... list) throws AdminFailure {
-        return client.list(Map.of(), list)
-                .valueStream()
-                .filter(affected)
-                .map(item -> item.path(member).asString(""))
-                .toList();
+    private <T extends Record> Stream<T> list(Class<T> type, String... path) throws AdminFailure {
+        return client.list(type, Map.of(), path).stream();
     }
 
     /** Adds a note with the names in place of its {@code %s}, unless there are none. */

@@ -2,10 +2,15 @@ package io.coffer.deploy.cli.admin.host;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.HostNames;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.gateway.api.admin.hardware.HardwareOperations.ListedDrive;
+import io.coffer.gateway.api.admin.hardware.HardwareOperations.ListedSensor;
+import io.coffer.gateway.api.admin.monitoring.HealthOperations.HealthReport;
+import io.coffer.gateway.feature.health.AlarmKind;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
@@ -20,7 +25,16 @@ public final class HardwareCommand extends Noun {
     int drives() throws AdminFailure {
         return show(
                 "drives",
-                List.of("host", "device", "model", "serial", "slot?", "condition", "celsius?", "located?", "reason?"),
+                names -> Columns.of(ListedDrive.class)
+                        .add("host", drive -> names.host(drive.node()))
+                        .add("device", ListedDrive::device)
+                        .add("model", ListedDrive::model)
+                        .add("serial", ListedDrive::serial)
+                        .optional("slot", ListedDrive::slot)
+                        .add("condition", ListedDrive::condition)
+                        .optional("celsius", ListedDrive::celsius)
+                        .optional("located", ListedDrive::located)
+                        .optional("reason", ListedDrive::reason),
                 HardwareCommand::explainNoDrives);
     }
 
@@ -28,19 +42,21 @@ public final class HardwareCommand extends Noun {
     int sensors() throws AdminFailure {
         return show(
                 "sensors",
-                List.of("host", "kind", "name", "condition", "reading"),
+                names -> Columns.of(ListedSensor.class)
+                        .add("host", sensor -> names.host(sensor.node()))
+                        .add("kind", ListedSensor::kind)
+                        .add("name", ListedSensor::name)
+                        .add("condition", ListedSensor::condition)
+                        .add("reading", ListedSensor::reading),
                 _ ->
                         "No sensors are reported. They need coffer-hardware.service with Redfish or ipmitool; 'coffer admin health' shows its problems.");
     }
 
     /** An agent that runs and finds no drive raises an alarm with the cause. */
     private static String explainNoDrives(AdminClient client) throws AdminFailure {
-        String causes = client.get("health")
-                .path("alarms")
-                .valueStream()
-                .filter(alarm -> alarm.path("kind").asString().equals("HARDWARE_UNMONITORED"))
-                .map(alarm -> "\nOn " + alarm.path("subject").asString() + ": "
-                        + alarm.path("problem").asString())
+        String causes = client.get(HealthReport.class, "health").alarms().stream()
+                .filter(alarm -> alarm.kind().equals(AlarmKind.HARDWARE_UNMONITORED.name()))
+                .map(alarm -> "\nOn " + alarm.subject() + ": " + alarm.problem())
                 .collect(Collectors.joining());
         return "No drives are reported."
                 + (causes.isEmpty() ? " Start coffer-hardware.service on the hosts of the dataservers." : causes);
@@ -51,13 +67,14 @@ public final class HardwareCommand extends Noun {
         String ask(AdminClient client) throws AdminFailure;
     }
 
-    private int show(String path, List<String> columns, Explanation ifEmpty) throws AdminFailure {
+    private int show(String path, Function<HostNames, Columns<?>> columns, Explanation ifEmpty)
+            throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode items = client.list(Map.of(), path);
             if (items.isEmpty() && !admin.printsJson()) {
                 ifEmpty.ask(client).lines().forEach(admin::print);
             } else {
-                admin.print(HostNames.forTables(admin, client).addTo(items), columns);
+                admin.print(items, columns.apply(HostNames.of(client)));
             }
         }
         return 0;

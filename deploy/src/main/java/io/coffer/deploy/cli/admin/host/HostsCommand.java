@@ -6,11 +6,21 @@ import io.coffer.common.time.Ticker;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.HostNames;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.hardware.DiskOperations.ListedDisk;
+import io.coffer.gateway.api.admin.hardware.HostJson.ListedHost;
+import io.coffer.gateway.api.admin.hardware.HostJson.Replacement;
+import io.coffer.gateway.api.admin.hardware.HostJson.ShownHost;
+import io.coffer.gateway.api.admin.hardware.ListedNode;
+import io.coffer.gateway.api.admin.hardware.NodeOperations.ListedRemoval;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +31,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin host}. The cluster does the work, so these commands may be interrupted and repeated. */
@@ -36,71 +45,96 @@ public final class HostsCommand extends Noun {
             "Show the progress for at most this long, and fail if the work has not ended. Default: until the end at a terminal, and otherwise not at all";
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** A running host stops its roles first, and overwrites all its metadata. */
+    /** How long a removed host may take to destroy its keys. It stops its roles first, and overwrites all its metadata. */
     private static final Duration DESTRUCTION_PATIENCE = Duration.ofMinutes(2);
+
+    private static final Columns<ListedNode> NODES = Columns.of(ListedNode.class)
+            .add("role", ListedNode::role)
+            .add("name", ListedNode::name)
+            .add("state", ListedNode::state)
+            .add("address", ListedNode::address);
 
     @Command(name = "list", description = "List the hosts.")
     int list() throws AdminFailure {
-        ArrayNode hosts;
+        JsonNode answer;
         try (AdminClient client = admin.client()) {
-            hosts = client.list(Map.of(), "hosts");
+            answer = client.list(Map.of(), "hosts");
         }
         if (admin.printsJson()) {
-            admin.print(hosts);
+            admin.print(answer);
             return 0;
         }
-        ArrayNode rows = hosts.arrayNode();
-        hosts.forEach(host -> rows.add(row(host)));
-        NodeCommand.addClassColumn(rows);
-        admin.print(rows, List.of("name", "state", "roles", "disks", "class?", "size", "free"));
-        hosts.valueStream().filter(HostsCommand::hasTask).forEach(host -> admin.print("\n" + task(host)));
+        List<ListedHost> hosts = Answers.readAll(ListedHost.class, answer);
+        admin.write(Columns.of(ListedHost.class)
+                .add("name", ListedHost::name)
+                .add("state", ListedHost::state)
+                .add("roles", ListedHost::roles)
+                .add(
+                        "disks",
+                        host -> host.disks() + (host.failedDisks() > 0 ? " (" + host.failedDisks() + " failed)" : ""))
+                .optional("class", NodeCommand.classColumn(hosts, host -> String.join(",", host.diskClasses())))
+                .add("size", host -> size(host, host.totalBytes()))
+                .add("free", host -> size(host, host.freeBytes()))
+                .format(hosts));
+        hosts.forEach(this::printTask);
         return 0;
     }
 
-    private static ObjectNode row(JsonNode host) {
-        int failed = host.path("failedDisks").asInt();
-        return withSizes(host)
-                .put("disks", host.path("disks").asInt() + (failed > 0 ? " (" + failed + " failed)" : ""));
+    /** Empty if the host has reported no capacity. */
+    private static String size(ListedHost host, long bytes) {
+        return host.totalBytes() > 0 ? DataSize.ofBytes(bytes).rounded() : "";
     }
 
-    private static ObjectNode withSizes(JsonNode item) {
-        long total = item.path("totalBytes").asLong();
-        long free = item.path("freeBytes").asLong();
-        boolean known = total > 0 && !item.path("state").asString().equals("FAILED");
-        return ((ObjectNode) item.deepCopy())
-                .put("size", known ? DataSize.ofBytes(total).rounded() : "")
-                .put("free", known ? DataSize.ofBytes(free).rounded() : "")
-                .put("used", known ? Math.round(100.0 * (total - free) / total) + " %" : "");
+    private void printTask(ListedHost host) {
+        if (!host.task().isEmpty()) {
+            admin.print("\n" + task(host));
+        }
     }
 
     @Command(
             name = "show",
             description = "Show a host's roles and disks, and the progress of its drain or replacement.")
     int show(@Parameters(paramLabel = "HOST", description = HOST) String name) throws AdminFailure {
-        JsonNode shown;
+        JsonNode answer;
         try (AdminClient client = admin.client()) {
-            shown = client.get("hosts", name);
+            answer = client.get("hosts", name);
         }
         if (admin.printsJson()) {
-            admin.print(shown);
+            admin.print(answer);
             return 0;
         }
-        JsonNode host = shown.path("host");
-        admin.print(row(host).retain("name", "location", "state", "size", "free"));
-        if (hasTask(host)) {
-            admin.print("\n" + task(host));
-        }
-        admin.print("");
-        admin.print(shown.path("nodes"), List.of("role", "name", "state", "address"));
-        ArrayNode disks = ((ObjectNode) shown).arrayNode();
-        shown.path("disks").forEach(disk -> disks.add(withSizes(disk)));
-        HostNames.markUnreachable(disks, shown.path("nodes"));
-        if (!disks.isEmpty()) {
-            admin.print("");
-            NodeCommand.addClassColumn(disks);
-            admin.print(disks, List.of("path", "class?", "serial", "state", "size", "used", "reason?"));
-        }
+        ShownHost shown = Answers.read(ShownHost.class, answer);
+        ListedHost host = shown.host();
+        Map<String, String> lines = new LinkedHashMap<>();
+        lines.put("name", host.name());
+        lines.put("location", host.location());
+        lines.put("state", host.state());
+        lines.put("size", size(host, host.totalBytes()));
+        lines.put("free", size(host, host.freeBytes()));
+        admin.write(Table.lines(lines));
+        printTask(host);
+        admin.write("\n" + NODES.format(shown.nodes()) + disks(shown));
         return 0;
+    }
+
+    private static String disks(ShownHost shown) {
+        return Columns.of(ListedDisk.class)
+                .add("path", ListedDisk::path)
+                .optional("class", NodeCommand.classColumn(shown.disks(), ListedDisk::diskClass))
+                .add("serial", ListedDisk::serial)
+                .add("state", disk -> HostNames.state(disk, shown.nodes()))
+                .bytes("size", disk -> hasSize(disk) ? disk.totalBytes() : null)
+                .add("used", disk -> hasSize(disk) ? usedPercent(disk) + " %" : "")
+                .optional("reason", ListedDisk::reason)
+                .paragraph(shown.disks());
+    }
+
+    private static boolean hasSize(ListedDisk disk) {
+        return disk.totalBytes() > 0 && !disk.state().equals("FAILED");
+    }
+
+    private static long usedPercent(ListedDisk disk) {
+        return Math.round(100.0 * (disk.totalBytes() - disk.freeBytes()) / disk.totalBytes());
     }
 
     @Command(name = "maintain", description = "Let a host be down for a time without a rebuild.")
@@ -160,11 +194,12 @@ public final class HostsCommand extends Noun {
                 admin.print(answer);
                 return 0;
             }
-            JsonNode host = answer.path("host");
+            Replacement replacement = Answers.read(Replacement.class, answer);
+            ListedHost host = replacement.host();
             admin.print("Run this as root on the successor of %s, before %s:\n\n%s\n"
-                    .formatted(text(host, "name"), text(answer, "expires"), text(answer, "joinLine")));
+                    .formatted(host.name(), replacement.expires(), replacement.joinLine()));
             admin.print(
-                    text(host, "state").equals("DOWN")
+                    host.state().equals("DOWN")
                             ? "The successor may have the same name and address."
                             : "The successor needs another name and address, because this host is running.");
             admin.print(
@@ -191,12 +226,8 @@ public final class HostsCommand extends Noun {
     }
 
     private static String question(AdminClient client, String name, String form) throws AdminFailure {
-        JsonNode host = client.get("hosts", name).path("host");
-        return form.formatted("%s (%s, %s)"
-                .formatted(
-                        text(host, "name"),
-                        text(host, "state"),
-                        count(host.path("disks").asInt(), "disk")));
+        ListedHost host = client.get(ShownHost.class, "hosts", name).host();
+        return form.formatted("%s (%s, %s)".formatted(host.name(), host.state(), count(host.disks(), "disk")));
     }
 
     private int change(Map<String, ?> document, String name, String verb) throws AdminFailure {
@@ -233,39 +264,41 @@ public final class HostsCommand extends Noun {
             admin.print("The cluster continues if you interrupt this command.");
         }
         long start = Ticker.SYSTEM.nanos();
-        JsonNode host = first;
-        while (List.of("DRAINING", "LEAVING").contains(text(host, "task"))) {
+        JsonNode answer = first;
+        ListedHost host = read(first);
+        List<String> nodes = host.nodeIds();
+        while (List.of("DRAINING", "LEAVING").contains(host.task())) {
             if (Duration.ofNanos(Ticker.SYSTEM.nanos() - start).compareTo(limit) >= 0) {
                 throw new AdminFailure(task(host));
             }
             admin.progress(task(host));
             Thread.sleep(PAUSE);
-            Optional<JsonNode> now = find(client, first);
+            Optional<JsonNode> now = find(client, nodes);
             if (now.isEmpty()) {
-                report(((ObjectNode) host).put("task", "REMOVED").put("keys", awaitKeys(client, host)));
+                reportRemoval(answer, awaitKeys(client, host));
                 return;
             }
-            host = now.get();
+            answer = now.get();
+            host = read(answer);
         }
-        if (!text(host, "task").equals("DRAINED")) {
+        if (!host.task().equals("DRAINED")) {
             throw new AdminFailure("the work was cancelled: " + task(host));
         }
-        report(host);
+        report(answer);
     }
 
     /** Returns the worst state of the keys of a removed host, or UNKNOWN if the server does not tell it. */
-    private String awaitKeys(AdminClient client, JsonNode host) throws InterruptedException {
-        List<JsonNode> nodes = host.path("nodeIds").valueStream().toList();
+    private String awaitKeys(AdminClient client, ListedHost host) throws InterruptedException {
+        List<String> nodes = host.nodeIds();
         long start = Ticker.SYSTEM.nanos();
         while (true) {
             List<String> states;
             try {
-                states = client.list(Map.of(), "removed-nodes")
-                        .valueStream()
-                        .filter(node -> nodes.contains(node.path("nodeId")))
-                        .map(node -> text(node, "keys"))
+                states = client.list(ListedRemoval.class, Map.of(), "removed-nodes").stream()
+                        .filter(node -> nodes.contains(node.nodeId()))
+                        .map(ListedRemoval::keys)
                         .toList();
-            } catch (AdminFailure e) {
+            } catch (AdminFailure | Answers.Unreadable e) {
                 return "UNKNOWN";
             }
             if (states.size() < nodes.size() || states.contains("KEPT")) {
@@ -274,21 +307,20 @@ public final class HostsCommand extends Noun {
             if (!states.contains("PENDING")) {
                 return "DESTROYED";
             }
-            if (text(host, "state").equals("DOWN") || Ticker.SYSTEM.nanos() - start > DESTRUCTION_PATIENCE.toNanos()) {
+            if (host.state().equals("DOWN") || Ticker.SYSTEM.nanos() - start > DESTRUCTION_PATIENCE.toNanos()) {
                 return "PENDING";
             }
-            admin.progress(text(host, "name") + " is destroying its keys.");
+            admin.progress(host.name() + " is destroying its keys.");
             Thread.sleep(PAUSE);
         }
     }
 
-    /** A successor may take the name, so the nodes identify the host. */
-    private static Optional<JsonNode> find(AdminClient client, JsonNode host) throws AdminFailure {
-        List<JsonNode> nodes = host.path("nodeIds").valueStream().toList();
+    /** Finds a host by the ids of its nodes, because a successor may take its name. */
+    private static Optional<JsonNode> find(AdminClient client, List<String> nodes) throws AdminFailure {
         try {
             return client.list(Map.of(), "hosts")
                     .valueStream()
-                    .filter(other -> other.path("nodeIds").valueStream().anyMatch(nodes::contains))
+                    .filter(other -> read(other).nodeIds().stream().anyMatch(nodes::contains))
                     .findFirst();
         } catch (AdminFailure e) {
             // The gateway that answered may have left with its host.
@@ -302,26 +334,33 @@ public final class HostsCommand extends Noun {
         if (admin.printsJson()) {
             admin.print(host);
         } else {
-            admin.print(task(host));
+            admin.print(task(read(host)));
         }
     }
 
-    private static boolean hasTask(JsonNode host) {
-        return !text(host, "task").isEmpty();
+    /** @param host the last answer that listed the host */
+    private void reportRemoval(JsonNode host, String keys) {
+        if (admin.printsJson()) {
+            admin.print(((ObjectNode) host).put("task", "REMOVED").put("keys", keys));
+        } else {
+            admin.print(read(host).name() + " was removed from the cluster. " + keys(keys)
+                    + "\nBefore its drives leave, unmount them and run 'coffer disk erase SERIAL' for each.");
+        }
     }
 
-    private static String task(JsonNode host) {
-        String name = text(host, "name");
-        return switch (text(host, "task")) {
-            case "MAINTENANCE" -> name + " is in maintenance until " + text(host, "maintenanceUntil") + ".";
+    private static ListedHost read(JsonNode host) {
+        return Answers.read(ListedHost.class, host);
+    }
+
+    private static String task(ListedHost host) {
+        String name = host.name();
+        return switch (host.task()) {
+            case "MAINTENANCE" -> name + " is in maintenance until " + host.maintenanceUntil() + ".";
             case "DRAINING" -> name + " is being drained. " + rest(host);
             case "DRAINED" -> name + " is drained.";
             case "AWAITING_SUCCESSOR" ->
                 name + " awaits its successor. 'coffer admin host replace " + name + "' prints a join line.";
             case "LEAVING" -> name + " is leaving the cluster. " + rest(host);
-            case "REMOVED" ->
-                name + " was removed from the cluster. " + keys(text(host, "keys"))
-                        + "\nBefore its drives leave, unmount them and run 'coffer disk erase SERIAL' for each.";
             default -> name + " has no maintenance, drain or replacement.";
         };
     }
@@ -336,23 +375,19 @@ public final class HostsCommand extends Noun {
         };
     }
 
-    private static String rest(JsonNode host) {
+    private static String rest(ListedHost host) {
         List<String> left = new ArrayList<>();
-        if (host.path("volumes").asInt() > 0) {
-            left.add(count(host.path("volumes").asInt(), "volume") + " ("
-                    + DataSize.ofBytes(host.path("leftBytes").asLong()).rounded() + ")");
+        if (host.volumes() > 0) {
+            left.add(count(host.volumes(), "volume") + " ("
+                    + DataSize.ofBytes(host.leftBytes()).rounded() + ")");
         }
-        if (host.path("groups").asInt() > 0) {
-            left.add(count(host.path("groups").asInt(), "metadata group"));
+        if (host.groups() > 0) {
+            left.add(count(host.groups(), "metadata group"));
         }
-        String obstacle = text(host, "obstacle");
+        String obstacle = host.obstacle();
         return (left.isEmpty()
                         ? "Nothing is left on it that the store needs."
                         : "Left: " + String.join(" and ", left) + ".")
                 + (obstacle.isEmpty() ? "" : " It is blocked, because " + obstacle + ".");
-    }
-
-    private static String text(JsonNode document, String member) {
-        return document.path(member).asString("");
     }
 }

@@ -1,15 +1,26 @@
 package io.coffer.deploy.cli.admin.host;
 
+import io.coffer.common.hardware.Condition;
 import io.coffer.common.id.DiskClass;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.HostNames;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.hardware.DiskClassOperations.DiskClassPlan;
+import io.coffer.gateway.api.admin.hardware.DiskClassOperations.ReclassedDisk;
+import io.coffer.gateway.api.admin.hardware.DiskOperations.ListedDisk;
+import io.coffer.gateway.api.admin.hardware.DrainOperations.ListedDrain;
+import io.coffer.gateway.api.admin.hardware.ListedNode;
+import io.coffer.gateway.api.admin.hardware.ReturnRoute.Returnable;
+import io.coffer.gateway.api.admin.metadata.GroupListing.ListedGroup;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -17,9 +28,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
-/** {@code coffer admin node}, {@code metaserver} and {@code disk}: what a cluster is made of. */
+/** {@code coffer admin node}, {@code metaserver} and {@code disk}: the parts of a cluster. */
 public final class NodeCommand {
     private static final String FORCE_DRAIN = "Begin even if the other disks cannot take all data.";
 
@@ -27,19 +37,11 @@ public final class NodeCommand {
 
     private NodeCommand() {}
 
-    /** Gives disks or hosts the column {@code class}, unless all disks have the default class. */
-    static void addClassColumn(JsonNode items) {
-        if (items.valueStream()
-                .map(NodeCommand::classes)
-                .anyMatch(names -> !names.isEmpty() && !names.equals(DiskClass.DEFAULT.name()))) {
-            items.forEach(item -> ((ObjectNode) item).put("class", classes(item)));
-        }
-    }
-
-    private static String classes(JsonNode item) {
-        return item.has("diskClass")
-                ? item.path("diskClass").asString()
-                : item.path("diskClasses").valueStream().map(JsonNode::asString).collect(Collectors.joining(","));
+    /** The cells of the optional column {@code class} of disks or hosts. They are empty if all disks have the default class. */
+    static <T> Function<T, String> classColumn(List<T> rows, Function<T, String> classes) {
+        boolean allDefault =
+                rows.stream().map(classes).allMatch(names -> names.isEmpty() || names.equals(DiskClass.DEFAULT.name()));
+        return allDefault ? _ -> "" : classes;
     }
 
     private static int drainHasBegun(Invocation admin, String advice) {
@@ -57,7 +59,15 @@ public final class NodeCommand {
         @Command(name = "list", description = "List nodes.")
         int list() throws AdminFailure {
             return listByHost(
-                    "nodes", List.of("node", "host", "role", "state", "draining?", "maintenanceUntil?", "address"));
+                    "nodes",
+                    names -> Columns.of(ListedNode.class)
+                            .add("node", node -> names.node(node.nodeId()))
+                            .add("host", node -> names.host(node.nodeId()))
+                            .add("role", ListedNode::role)
+                            .add("state", ListedNode::state)
+                            .optional("draining", ListedNode::draining)
+                            .optional("maintenance until", ListedNode::maintenanceUntil)
+                            .add("address", ListedNode::address));
         }
 
         @Command(
@@ -126,6 +136,19 @@ public final class NodeCommand {
             description = "The metadata groups, and the metaservers that hold them.",
             synopsisSubcommandLabel = "COMMAND")
     public static final class Metaservers extends Noun {
+        private static final Columns<ListedGroup> GROUPS = Columns.of(ListedGroup.class)
+                .add("group", ListedGroup::groupId)
+                .add("kind", ListedGroup::kind)
+                .add("members", Metaservers::members)
+                .optional("behind", ListedGroup::behind)
+                .bytes("size", ListedGroup::sizeBytes)
+                .add("requests/s", ListedGroup::currentRequestsPerSecond)
+                .optional("moving from", ListedGroup::movingFrom)
+                .optional("moving to", ListedGroup::movingTo)
+                .optional("draining", ListedGroup::draining)
+                .optional("partitions", ListedGroup::partitions)
+                .optional("split", ListedGroup::split);
+
         @Command(
                 name = "list",
                 description =
@@ -133,54 +156,26 @@ public final class NodeCommand {
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 JsonNode groups = client.list(Map.of("splits", "true"), "metaservers");
-                if (groups.isEmpty() && !admin.printsJson()) {
+                if (admin.printsJson()) {
+                    admin.print(groups);
+                } else if (groups.isEmpty()) {
                     admin.print("There are no metaservers to list: a store of one process keeps its metadata itself.");
                 } else {
-                    admin.print(
-                            admin.printsJson() ? groups : forPeople(groups),
-                            List.of(
-                                    "group",
-                                    "kind",
-                                    "members",
-                                    "behind?",
-                                    "sizeBytes",
-                                    "requests/s",
-                                    "movingFrom?",
-                                    "movingTo?",
-                                    "draining?",
-                                    "partitions?",
-                                    "split?"));
-                    if (!admin.printsJson()) {
-                        groups.valueStream()
-                                .filter(group -> !group.path("splitObstacle")
-                                        .asString("")
-                                        .isEmpty())
-                                .forEach(group -> admin.print(
-                                        "Note: " + group.path("splitObstacle").asString("") + "."));
-                    }
+                    List<ListedGroup> rows = Answers.readAll(ListedGroup.class, groups);
+                    admin.write(GROUPS.format(rows));
+                    rows.stream()
+                            .filter(group -> !group.splitObstacle().isEmpty())
+                            .forEach(group -> admin.print("Note: " + group.splitObstacle() + "."));
                 }
             }
             return 0;
         }
 
-        /** A star marks the leader among the members. */
-        private static JsonNode forPeople(JsonNode groups) {
-            JsonNode shown = groups.deepCopy();
-            for (JsonNode group : shown) {
-                String leader = group.path("currentLeader").asString("");
-                List<String> members = group.path("members")
-                        .valueStream()
-                        .map(member -> member.asString(""))
-                        .map(member -> member.equals(leader) ? member + "*" : member)
-                        .toList();
-                ((ObjectNode) group)
-                        .put("members", String.join(",", members))
-                        .put("group", group.path("groupId").asString(""))
-                        .put(
-                                "requests/s",
-                                group.path("currentRequestsPerSecond").asString(""));
-            }
-            return shown;
+        /** The members of a group, with a star behind its leader. */
+        private static List<String> members(ListedGroup group) {
+            return group.members().stream()
+                    .map(member -> member.equals(group.currentLeader()) ? member + "*" : member)
+                    .toList();
         }
 
         @Command(
@@ -207,34 +202,37 @@ public final class NodeCommand {
         @Command(name = "list", description = "List disks.")
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
-                JsonNode disks = HostNames.forTables(admin, client).addToDisks(client.list(Map.of(), "disks"));
-                if (!admin.printsJson()) {
-                    disks.forEach(disk -> ((ObjectNode) disk).put("notes", notes(disk)));
-                    addClassColumn(disks);
+                JsonNode answer = client.list(Map.of(), "disks");
+                if (admin.printsJson()) {
+                    admin.print(answer);
+                } else {
+                    admin.write(table(Answers.readAll(ListedDisk.class, answer), HostNames.of(client)));
                 }
-                admin.print(
-                        disks,
-                        List.of(
-                                "disk",
-                                "class?",
-                                "state",
-                                "totalBytes",
-                                "freeBytes",
-                                "model?",
-                                "serial?",
-                                "slot?",
-                                "notes?"));
             }
             return 0;
         }
 
-        private static String notes(JsonNode disk) {
-            String smart = disk.path("smart").asString("");
+        private static String table(List<ListedDisk> disks, HostNames names) {
+            return Columns.of(ListedDisk.class)
+                    .add("disk", disk -> names.disk(disk.node(), disk.path(), disk.diskId()))
+                    .optional("class", classColumn(disks, ListedDisk::diskClass))
+                    .add("state", names::state)
+                    .bytes("total", ListedDisk::totalBytes)
+                    .bytes("free", ListedDisk::freeBytes)
+                    .optional("model", ListedDisk::model)
+                    .optional("serial", ListedDisk::serial)
+                    .optional("slot", ListedDisk::slot)
+                    .optional("notes", Disks::notes)
+                    .format(disks);
+        }
+
+        private static String notes(ListedDisk disk) {
+            boolean isWorn = disk.smart() == Condition.WARNING || disk.smart() == Condition.FAILING;
             return Stream.of(
-                            disk.path("draining").asBoolean(false) ? "draining" : "",
-                            disk.path("slow").asBoolean(false) ? "slow" : "",
-                            smart.matches("WARNING|FAILING") ? "SMART " + smart : "",
-                            disk.path("reason").asString(""))
+                            disk.draining() ? "draining" : "",
+                            disk.slow() ? "slow" : "",
+                            isWorn ? "SMART " + disk.smart() : "",
+                            disk.reason())
                     .filter(note -> !note.isEmpty())
                     .collect(Collectors.joining(", "));
         }
@@ -275,7 +273,7 @@ public final class NodeCommand {
                 throw misuse("Give at least one disk, and then the class");
             }
             try (AdminClient client = admin.client()) {
-                JsonNode plan = client.sendWith(
+                JsonNode answer = client.sendWith(
                         "PUT",
                         Map.of("with", words.subList(1, words.size() - 1), "dryRun", dryRun, "force", force),
                         Map.of("diskClass", words.getLast()),
@@ -283,34 +281,44 @@ public final class NodeCommand {
                         words.getFirst(),
                         "class");
                 if (admin.printsJson()) {
-                    admin.print(plan);
+                    admin.print(answer);
                 } else {
-                    admin.print(
-                            HostNames.forTables(admin, client).addTo(plan.path("disks")),
-                            List.of("disk", "formerClass", "members", "movingBytes"));
+                    DiskClassPlan plan = Answers.read(DiskClassPlan.class, answer);
+                    HostNames names = HostNames.of(client);
+                    admin.write(Columns.of(ReclassedDisk.class)
+                            .add("disk", disk -> names.disk(disk.node(), disk.path(), disk.diskId()))
+                            .add("former class", ReclassedDisk::formerClass)
+                            .add("members", ReclassedDisk::members)
+                            .bytes("moving bytes", ReclassedDisk::movingBytes)
+                            .format(plan.disks()));
                     admin.print("\n" + outcome(plan, dryRun));
                 }
             }
             return 0;
         }
 
-        private static String outcome(JsonNode plan, boolean dryRun) {
-            String obstacle = plan.path("obstacle").asString("");
+        private static String outcome(DiskClassPlan plan, boolean dryRun) {
+            String obstacle = plan.obstacle();
             if (dryRun) {
                 return "Nothing was changed."
                         + (obstacle.isEmpty() ? "" : " The change needs --force, because " + obstacle + ".");
             }
-            boolean moves = plan.path("disks")
-                    .valueStream()
-                    .anyMatch(disk -> disk.path("members").asInt() > 0);
-            return "The class is now " + plan.path("diskClass").asString() + "."
+            boolean moves = plan.disks().stream().anyMatch(disk -> disk.members() > 0);
+            return "The class is now " + plan.diskClass() + "."
                     + (moves ? " 'coffer admin disk drains' shows the progress of the moves." : "")
                     + (obstacle.isEmpty() ? "" : "\nWarning: it was forced, although " + obstacle + ".");
         }
 
         @Command(name = "drains", description = "Show the progress of all drains, those of nodes included.")
         int drains() throws AdminFailure {
-            return listByHost("drains", List.of("disk", "state", "volumes", "leftBytes", "obstacle?"));
+            return listByHost(
+                    "drains",
+                    names -> Columns.of(ListedDrain.class)
+                            .add("disk", drain -> names.disk(drain.node(), drain.path(), drain.diskId()))
+                            .add("state", ListedDrain::state)
+                            .add("volumes", ListedDrain::volumes)
+                            .bytes("left", ListedDrain::leftBytes)
+                            .optional("obstacle", ListedDrain::obstacle));
         }
 
         @Command(name = "undrain", description = "Cancel a drain, and return the disk to service.")
@@ -324,30 +332,32 @@ public final class NodeCommand {
                         "Tell whether a failed or removed drive can be sent back unerased. It exits with 0 for yes, 3 for no and 4 for unknown.")
         int returnable(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
             try (AdminClient client = admin.client()) {
-                JsonNode verdict = client.get("disks", disk, "returnable");
-                String answer = verdict.path("answer").asString();
+                JsonNode answer = client.get("disks", disk, "returnable");
+                Returnable verdict = Answers.read(Returnable.class, answer);
                 if (admin.printsJson()) {
-                    admin.print(verdict);
+                    admin.print(answer);
                 } else {
-                    String serials = Table.text("serials", verdict.path("serials"));
-                    String drive = verdict.path("disk").asString().isEmpty()
-                            ? disk
-                            : verdict.path("disk").asString()
-                                    + (verdict.path("serials").isEmpty() ? "" : " (serial number " + serials + ")");
+                    String drive = verdict.disk().isEmpty() ? disk : verdict.disk() + serials(verdict);
                     admin.print(
-                            switch (answer) {
-                                case "YES" -> "Yes, " + drive + " can be sent back.";
-                                case "NO" -> "No, do not send " + drive + " back.";
-                                default -> "It is unknown whether " + drive + " can be sent back.";
+                            switch (verdict.answer()) {
+                                case YES -> "Yes, " + drive + " can be sent back.";
+                                case NO -> "No, do not send " + drive + " back.";
+                                case UNKNOWN -> "It is unknown whether " + drive + " can be sent back.";
                             });
-                    verdict.path("explanation").forEach(sentence -> admin.print(sentence.asString()));
+                    verdict.explanation().forEach(admin::print);
                 }
-                return switch (answer) {
-                    case "YES" -> 0;
-                    case "NO" -> 3;
-                    default -> 4;
+                return switch (verdict.answer()) {
+                    case YES -> 0;
+                    case NO -> 3;
+                    case UNKNOWN -> 4;
                 };
             }
+        }
+
+        private static String serials(Returnable verdict) {
+            return verdict.serials().isEmpty()
+                    ? ""
+                    : " (serial number " + Table.printable(String.join(",", verdict.serials())) + ")";
         }
 
         @Command(name = "lost", description = "Declare a disk permanently lost, so that a new disk can take its path.")

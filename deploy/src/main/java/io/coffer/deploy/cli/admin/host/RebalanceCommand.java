@@ -1,10 +1,16 @@
 package io.coffer.deploy.cli.admin.host;
 
-import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.HostNames;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.cluster.RebalanceOperations.PlannedMove;
+import io.coffer.gateway.api.admin.cluster.RebalanceOperations.RebalancePreview;
+import io.coffer.gateway.api.admin.cluster.RebalanceOperations.RebalanceStatus;
+import io.coffer.gateway.api.admin.cluster.RebalanceOperations.RebalancedDisk;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +19,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin rebalance}. */
 @Command(
@@ -23,6 +28,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RebalanceCommand extends Noun {
     private static final String CHOICES =
             "spread or space. The first never narrows the spread of a volume; the second may narrow it, within the placement rule.";
+
+    private static final Columns<PlannedMove> MOVES = Columns.of(PlannedMove.class)
+            .add("volume id", PlannedMove::volumeId)
+            .add("index", PlannedMove::index)
+            .bytes("bytes", PlannedMove::bytes)
+            .add("reason", PlannedMove::reason)
+            .add("from", PlannedMove::from)
+            .add("to", PlannedMove::to);
 
     @Command(name = "status", description = "Show how full each disk is, and the progress of rebalancing.")
     int status() throws AdminFailure {
@@ -46,7 +59,8 @@ public final class RebalanceCommand extends Noun {
             if (admin.printsJson()) {
                 admin.print(plan);
             } else {
-                print(client, ((ObjectNode) plan.path("status").deepCopy()).set("moves", plan.path("moves")));
+                RebalancePreview preview = Answers.read(RebalancePreview.class, plan);
+                describe(HostNames.of(client), preview.status(), preview.moves());
             }
         }
         return 0;
@@ -65,33 +79,33 @@ public final class RebalanceCommand extends Noun {
     private void print(AdminClient client, JsonNode status) {
         if (admin.printsJson()) {
             admin.print(status);
-            return;
+        } else {
+            describe(HostNames.of(client), Answers.read(RebalanceStatus.class, status), List.of());
         }
-        Map<String, List<String>> tables = new LinkedHashMap<>();
-        tables.put(
-                "disks",
-                List.of(
-                        "disk",
-                        "class?",
-                        "totalBytes",
-                        "usedPercent",
-                        "plannedPercent",
-                        "incomingBytes",
-                        "outgoingBytes"));
-        if (status.has("moves")) {
-            tables.put("moves", List.of("volumeId", "index", "bytes", "reason", "from", "to"));
-        }
-        ObjectNode shown = (ObjectNode) status.deepCopy();
-        HostNames.forTables(admin, client).addTo(shown.path("disks"));
-        NodeCommand.addClassColumn(shown.path("disks"));
-        shown.remove("advice");
-        shown.put(
-                "bytesPerSecond",
-                DataSize.ofBytes(status.path("bytesPerSecond").asLong(0)).rounded());
-        admin.print(shown, tables);
-        String advice = status.path("advice").asString("");
-        if (!advice.isEmpty()) {
-            admin.print("\n" + advice);
+    }
+
+    private void describe(HostNames names, RebalanceStatus status, List<PlannedMove> moves) {
+        Map<String, Object> lines = new LinkedHashMap<>();
+        lines.put("state", status.state());
+        lines.put("prefer", status.prefer());
+        lines.put("imbalance", status.imbalance());
+        lines.put("plannedImbalance", status.plannedImbalance());
+        lines.put("movingMembers", status.movingMembers());
+        lines.put("plannedMoves", status.plannedMoves());
+        lines.put("leftBytes", Table.size(status.leftBytes()));
+        lines.put("bytesPerSecond", Table.size(status.bytesPerSecond()));
+        lines.put("secondsLeft", status.secondsLeft());
+        Columns<RebalancedDisk> disks = Columns.of(RebalancedDisk.class)
+                .add("disk", disk -> names.disk(disk.node(), disk.path(), disk.diskId()))
+                .optional("class", NodeCommand.classColumn(status.disks(), RebalancedDisk::diskClass))
+                .bytes("total", RebalancedDisk::totalBytes)
+                .add("used percent", RebalancedDisk::usedPercent)
+                .add("planned percent", RebalancedDisk::plannedPercent)
+                .bytes("incoming", RebalancedDisk::incomingBytes)
+                .bytes("outgoing", RebalancedDisk::outgoingBytes);
+        admin.write(Table.lines(lines) + disks.paragraph(status.disks()) + MOVES.paragraph(moves));
+        if (!status.advice().isEmpty()) {
+            admin.print("\n" + status.advice());
         }
     }
 }

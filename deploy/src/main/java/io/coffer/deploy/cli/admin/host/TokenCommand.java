@@ -2,9 +2,12 @@ package io.coffer.deploy.cli.admin.host;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.hardware.TokenOperations.CreatedToken;
+import io.coffer.gateway.api.admin.hardware.TokenOperations.ListedToken;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,9 +41,9 @@ public final class TokenCommand extends Noun {
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode made = client.post(Map.of("role", role, "ttl", ttl), "tokens");
-            String line = made.path("joinLine").asString("");
             if (bare) {
-                admin.print(line.isEmpty() ? made.path("token").asString() : line);
+                CreatedToken created = Answers.read(CreatedToken.class, made);
+                admin.print(created.joinLine().isEmpty() ? created.token() : created.joinLine());
             } else {
                 admin.print(made);
             }
@@ -50,7 +53,14 @@ public final class TokenCommand extends Noun {
 
     @Command(name = "list", description = "List tokens, without their secrets.")
     int list() throws AdminFailure {
-        return listByHost("tokens", List.of("id", "role", "state", "node?", "expires"));
+        return listByHost(
+                "tokens",
+                names -> Columns.of(ListedToken.class)
+                        .add("id", ListedToken::id)
+                        .add("role", ListedToken::role)
+                        .add("state", ListedToken::state)
+                        .optional("node", token -> names.node(token.nodeId()))
+                        .add("expires", ListedToken::expires));
     }
 
     @Command(name = "delete", description = "Revoke a token.")

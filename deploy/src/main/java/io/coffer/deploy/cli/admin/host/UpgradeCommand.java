@@ -3,9 +3,15 @@ package io.coffer.deploy.cli.admin.host;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.cluster.UpgradeOperations.UpgradeCheck;
+import io.coffer.gateway.api.admin.cluster.UpgradeOperations.UpgradeStatus;
+import io.coffer.gateway.api.admin.cluster.UpgradeOperations.UpgradedNode;
+import io.coffer.gateway.api.admin.hardware.RestartOperations.ListedRestart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,49 +32,56 @@ public final class UpgradeCommand extends Noun {
     /** The code of the failure for a store that is too old for a rolling upgrade. */
     public static final String OLDER_STORE = "OlderStore";
 
-    private static final Map<String, List<String>> TABLES = Map.of("nodes", List.of("node", "role", "state", "knows"));
+    private static final Columns<UpgradedNode> NODES = Columns.of(UpgradedNode.class)
+            .add("node", UpgradedNode::node)
+            .add("role", UpgradedNode::role)
+            .add("state", UpgradedNode::state)
+            .add("knows", UpgradedNode::knows);
+    private static final Columns<ListedRestart> RESTARTS = Columns.of(ListedRestart.class)
+            .add("host", ListedRestart::host)
+            .add("restart", ListedRestart::restart)
+            .add("nodes", ListedRestart::nodes);
+
     private static final int MUST_WAIT = 3;
     private static final int CANNOT_BE_SPARED = 4;
     private static final Duration POLL = Duration.ofSeconds(1);
 
-    /** The codes of failures that pass: the server is unreachable, or the metadata have no leader. */
-    private static final Set<String> PASSING = Set.of("", "ServiceUnavailable", "SlowDown");
+    /** The codes of transient failures: the server is unreachable, or a metadata group has no leader. */
+    private static final Set<String> TRANSIENT = Set.of("", "ServiceUnavailable", "SlowDown");
 
     @Command(
             name = "check",
             description =
                     "List the obstacles to an upgrade to this release, and the changes that affect the store. The exit code is 1 if there is an obstacle.")
     int check() throws AdminFailure {
-        ObjectNode check;
+        ObjectNode answer;
+        List<String> changes;
         try (AdminClient client = admin.client()) {
             int version = requireServedVersion(client);
-            check = (ObjectNode) client.get("upgrade", "check");
-            ChangedBehaviour.affecting(client, version).forEach(check.putArray("changes")::add);
+            answer = (ObjectNode) client.get("upgrade", "check");
+            changes = ChangedBehaviour.affecting(client, version);
         }
-        boolean ready = check.path("ready").asBoolean();
+        UpgradeCheck check = Answers.read(UpgradeCheck.class, answer);
         if (admin.printsJson()) {
-            admin.print(check);
+            changes.forEach(answer.putArray("changes")::add);
+            admin.print(answer);
         } else {
-            check.path("obstacles").forEach(obstacle -> admin.print(obstacle.asString("")));
-            check.path("warnings").forEach(warning -> admin.print("warning: " + warning.asString("")));
-            check.path("changes").forEach(change -> admin.print(change.asString("")));
-            if (ready) {
+            check.obstacles().forEach(admin::print);
+            check.warnings().forEach(warning -> admin.print("warning: " + warning));
+            changes.forEach(admin::print);
+            if (check.ready()) {
                 admin.print(
-                        check.path("warnings").isEmpty()
-                                        && check.path("changes")
-                                                .valueStream()
-                                                .allMatch(change ->
-                                                        change.asString("").equals(ChangedBehaviour.ENCRYPTION))
+                        check.warnings().isEmpty() && changes.stream().allMatch(ChangedBehaviour.ENCRYPTION::equals)
                                 ? "nothing stands in the way of an upgrade"
                                 : "the upgrade is possible, but act on the notes above first");
             }
         }
-        return ready ? 0 : 1;
+        return check.ready() ? 0 : 1;
     }
 
-    /** Returns the cluster version. A host of an older store would not serve again after a restart with this release. */
+    /** Returns the cluster version, and refuses one that is too old, because a host would not start with this release. */
     private static int requireServedVersion(AdminClient client) throws AdminFailure {
-        int version = client.get("upgrade").path("version").asInt();
+        int version = client.get(UpgradeStatus.class, "upgrade").version();
         if (version < KnownVersions.SERVED) {
             throw new AdminFailure(
                     "this store has cluster version " + version
@@ -106,7 +119,7 @@ public final class UpgradeCommand extends Noun {
             throws AdminFailure, InterruptedException {
         Duration patience = patience(wait);
         JsonNode hosts = awaitRestart(given("host", host, "node", node), patience);
-        admin.print(hosts, List.of("host", "restart", "nodes"));
+        admin.print(hosts, RESTARTS);
         if (!admin.printsJson()) {
             reasons(hosts).forEach(admin::print);
         }
@@ -123,14 +136,13 @@ public final class UpgradeCommand extends Noun {
                 List<String> reasons;
                 try {
                     requireServedVersion(client);
-                    JsonNode hosts =
-                            client.getWith(parameters, "upgrade", "restarts").path("items");
+                    JsonNode hosts = Answers.items(client.getWith(parameters, "upgrade", "restarts"));
                     if (last || exitCode(hosts) != MUST_WAIT) {
                         return hosts;
                     }
                     reasons = reasons(hosts);
                 } catch (AdminFailure e) {
-                    if (last || !PASSING.contains(e.code())) {
+                    if (last || !TRANSIENT.contains(e.code())) {
                         throw e;
                     }
                     reasons = List.of(String.valueOf(e.getMessage()));
@@ -145,16 +157,15 @@ public final class UpgradeCommand extends Noun {
     }
 
     private static List<String> reasons(JsonNode hosts) {
-        return hosts.valueStream()
-                .flatMap(host -> host.path("reasons")
-                        .valueStream()
-                        .map(reason -> Table.text("host", host.path("host")) + ": " + Table.text("reason", reason)))
+        return Answers.readAll(ListedRestart.class, hosts).stream()
+                .flatMap(host -> host.reasons().stream()
+                        .map(reason -> Table.printable(host.host()) + ": " + Table.printable(reason)))
                 .toList();
     }
 
     private static int exitCode(JsonNode hosts) {
-        List<String> verdicts = hosts.valueStream()
-                .map(host -> host.path("restart").asString(""))
+        List<String> verdicts = Answers.readAll(ListedRestart.class, hosts).stream()
+                .map(ListedRestart::restart)
                 .toList();
         return verdicts.contains("NOW") ? 0 : verdicts.contains("WAIT") ? MUST_WAIT : CANNOT_BE_SPARED;
     }
@@ -162,7 +173,7 @@ public final class UpgradeCommand extends Noun {
     @Command(name = "status", description = "Show the cluster version and the conditions for reaching the next one.")
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            admin.print(client.get("upgrade"), TABLES);
+            print(client.get("upgrade"));
         }
         return 0;
     }
@@ -182,12 +193,16 @@ public final class UpgradeCommand extends Noun {
         confirmation.ask(admin, "Finish the upgrade? A rollback is then impossible.");
         try (AdminClient client = admin.client()) {
             JsonNode status = client.post(ignoreAway ? Map.of("ignoreAway", true) : Map.of(), "upgrade", "finish");
-            admin.print(status, TABLES);
-            if (status.path("finished").asBoolean(false)) {
+            print(status);
+            if (Answers.read(UpgradeStatus.class, status).finished()) {
                 admin.note(
                         "The upgrade is finished. Now run 'coffer admin harden', which offers the protections that this store lacks.");
             }
         }
         return 0;
+    }
+
+    private void print(JsonNode status) {
+        admin.print(status, UpgradeStatus.class, read -> NODES.paragraph(read.nodes()));
     }
 }

@@ -2,9 +2,14 @@ package io.coffer.deploy.cli.admin.monitoring;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.monitoring.DestinationOperations.AlarmDestination;
+import io.coffer.gateway.api.admin.monitoring.DestinationOperations.AlarmDestinationList;
+import io.coffer.gateway.api.admin.recovery.TimelineRoutes.AcknowledgedAlarms;
+import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes.AcknowledgedWeakenings;
 import io.coffer.gateway.core.error.RequestError;
-import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,7 +22,12 @@ import tools.jackson.databind.JsonNode;
         description = "Acknowledge alarms, and check their messages by e-mail and webhook. 'health' lists the alarms.",
         synopsisSubcommandLabel = "COMMAND")
 public final class AlarmCommand extends Noun {
-    private static final List<String> COLUMNS = List.of("node", "destination", "address", "lastSent", "failure");
+    private static final Columns<AlarmDestination> COLUMNS = Columns.of(AlarmDestination.class)
+            .add("node", AlarmDestination::node)
+            .add("destination", AlarmDestination::destination)
+            .add("address", AlarmDestination::address)
+            .add("last sent", AlarmDestination::lastSent)
+            .add("failure", AlarmDestination::failure);
 
     @Command(
             name = "destinations",
@@ -25,18 +35,19 @@ public final class AlarmCommand extends Noun {
     int destinations() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode list = client.get("alarm-destinations");
-            admin.print(list.path("items"), COLUMNS);
-            return InspectionCommands.requireComplete(list.path("omissions"));
+            admin.print(Answers.items(list), COLUMNS);
+            return InspectionCommands.requireComplete(
+                    Answers.read(AlarmDestinationList.class, list).omissions());
         }
     }
 
     @Command(name = "test", description = "Send a test message to the destinations of the gateway that is called.")
     int test() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            JsonNode items = client.post(Map.of(), "alarm-destinations", "test").path("items");
-            admin.print(items, COLUMNS);
-            if (items.valueStream()
-                    .anyMatch(item -> !item.path("failure").asString("").isEmpty())) {
+            JsonNode list = client.post(Map.of(), "alarm-destinations", "test");
+            admin.print(Answers.items(list), COLUMNS);
+            if (Answers.read(AlarmDestinationList.class, list).items().stream()
+                    .anyMatch(item -> !item.failure().isEmpty())) {
                 throw new AdminFailure("a destination has not accepted the test message");
             }
         }
@@ -60,12 +71,12 @@ public final class AlarmCommand extends Noun {
                     : client.post(Map.of(), "buckets", bucket, "acknowledge");
             if (admin.printsJson()) {
                 admin.print(answer);
+            } else if (weakened) {
+                AcknowledgedWeakenings ended = Answers.read(AcknowledgedWeakenings.class, answer);
+                admin.print(outcome(ended.alarms(), "weakened protection", ended.end()));
             } else {
-                admin.print(outcome(
-                        answer,
-                        weakened
-                                ? "weakened protection"
-                                : "the bucket " + answer.path("bucket").asString("")));
+                AcknowledgedAlarms ended = Answers.read(AcknowledgedAlarms.class, answer);
+                admin.print(outcome(ended.alarms(), "the bucket " + ended.bucket(), ended.end()));
             }
         } catch (AdminFailure e) {
             throw e.is(RequestError.NO_SUCH_BUCKET)
@@ -78,13 +89,12 @@ public final class AlarmCommand extends Noun {
         return 0;
     }
 
-    private static String outcome(JsonNode answer, String topic) {
-        int alarms = answer.path("alarms").asInt(0);
+    private static String outcome(long alarms, String topic, String end) {
         return "Acknowledged %s about %s. %s at %s. An alarm lasts for at least 30 minutes, so that its messages go out."
                 .formatted(
                         alarms == 1 ? "the alarm" : alarms + " alarms",
                         topic,
                         alarms == 1 ? "It ends by itself" : "The last one ends by itself",
-                        answer.path("end").asString(""));
+                        end);
     }
 }

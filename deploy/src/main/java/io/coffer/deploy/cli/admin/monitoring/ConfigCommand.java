@@ -1,18 +1,28 @@
 package io.coffer.deploy.cli.admin.monitoring;
 
+import io.coffer.common.config.GivenKeys;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
 import io.coffer.deploy.cli.admin.shared.Table;
 import io.coffer.deploy.cli.admin.shared.TextFile;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.config.ConfigRoutes.ConfigInEffect;
+import io.coffer.gateway.feature.config.ClusterSettings.SettingsOutcome;
+import io.coffer.gateway.feature.config.SettingsChange.ChangedSetting;
+import io.coffer.gateway.feature.config.SettingsSurvey.SettingInEffect;
+import io.coffer.gateway.feature.config.SettingsSurvey.SettingsProblem;
+import io.coffer.gateway.feature.config.SettingsSurvey.SilentNode;
+import io.coffer.gateway.store.peer.Omission;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -21,7 +31,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin config}. */
 @Command(
@@ -32,8 +41,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ConfigCommand extends Noun {
     private static final String FORCE = "Store the change although hosts ignore it because of their own configuration.";
 
-    /** A test waits for each of several servers in turn. */
+    /** How long a change may take. Its test contacts several servers, one after the other. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private static final Columns<ChangedSetting> CHANGES = Columns.of(ChangedSetting.class)
+            .add("key", ChangedSetting::key)
+            .add("from", ChangedSetting::from)
+            .add("to", ChangedSetting::to);
 
     /** The arguments of a change. */
     static final class Change {
@@ -96,53 +110,61 @@ public final class ConfigCommand extends Noun {
             @Option(names = "--differences", description = "Show only the settings that differ between hosts.")
                     boolean differences)
             throws AdminFailure {
-        ObjectNode config;
+        JsonNode answer;
         try (AdminClient client = admin.client()) {
-            config = (ObjectNode) client.get("config");
+            answer = client.get("config");
         }
-        ArrayNode items = config.withArray("items");
-        long hosts = items.valueStream()
-                .flatMap(item -> item.path("hosts").valueStream())
-                .distinct()
-                .count();
-        items.removeIf(item ->
-                !section.isEmpty() && !item.path("key").asString("").matches(Pattern.quote(section) + "([.\\[].*)?"));
-        if (items.isEmpty() && !section.isEmpty()) {
+        ConfigInEffect config = Answers.read(ConfigInEffect.class, answer);
+        Predicate<SettingInEffect> inSection =
+                item -> section.isEmpty() || item.key().matches(Pattern.quote(section) + "([.\\[].*)?");
+        if (!section.isEmpty() && config.items().stream().noneMatch(inSection)) {
             throw new AdminFailure("no host that has answered has a setting in " + section);
         }
-        items.removeIf(item -> differences && !item.path("differs").asBoolean());
+        Predicate<SettingInEffect> selected = inSection.and(item -> !differences || item.differs());
         if (admin.printsJson()) {
-            admin.print(config);
+            ((ArrayNode) Answers.items(answer))
+                    .removeIf(item -> !selected.test(Answers.read(SettingInEffect.class, item)));
+            admin.print(answer);
         } else {
-            int before = items.size();
-            items.removeIf(item -> !all
-                    && section.isEmpty()
-                    && !item.path("differs").asBoolean()
-                    && (item.path("identifying").asBoolean()
-                            || item.path("source").asString("").equals("DEFAULT")));
-            items.forEach(item -> describe((ObjectNode) item, hosts));
-            admin.print(items, List.of("key", "value", "source", "roles", "hosts"));
-            if (items.size() < before) {
+            List<SettingInEffect> items =
+                    config.items().stream().filter(selected).toList();
+            List<SettingInEffect> shown = items.stream()
+                    .filter(item -> all || !section.isEmpty() || isNotable(item))
+                    .toList();
+            admin.write(columns(config).format(shown));
+            if (shown.size() < items.size()) {
                 admin.print("\nThe other settings have their defaults, or identify a node; --all lists them.");
             }
-            printProblems(config);
+            printProblems(config.problems());
         }
-        if (!config.path("silent").isEmpty()) {
-            throw new AdminFailure("the result is incomplete: " + silent(config));
+        if (!config.silent().isEmpty()) {
+            throw new AdminFailure("the result is incomplete: " + describe(config.silent()));
         }
         return 0;
     }
 
-    private static void describe(ObjectNode item, long hosts) {
-        boolean differs = item.path("differs").asBoolean();
-        item.put(
-                "source",
-                item.path("source").asString("").toLowerCase(Locale.ROOT)
-                        + (item.path("fixed").asBoolean() ? ", fixed" : "")
-                        + (differs ? ", differs" : ""));
-        if (!differs && item.path("hosts").size() == hosts) {
-            item.put("hosts", "all");
-        }
+    /** Whether a setting is shown without {@code --all}. */
+    private static boolean isNotable(SettingInEffect item) {
+        return item.differs() || (!item.identifying() && item.source() != GivenKeys.Source.DEFAULT);
+    }
+
+    private static Columns<SettingInEffect> columns(ConfigInEffect config) {
+        long hosts = config.items().stream()
+                .flatMap(item -> item.hosts().stream())
+                .distinct()
+                .count();
+        return Columns.of(SettingInEffect.class)
+                .add("key", SettingInEffect::key)
+                .add("value", SettingInEffect::value)
+                .add("source", ConfigCommand::source)
+                .add("roles", SettingInEffect::roles)
+                .add("hosts", item -> !item.differs() && item.hosts().size() == hosts ? "all" : item.hosts());
+    }
+
+    private static String source(SettingInEffect item) {
+        return item.source().name().toLowerCase(Locale.ROOT)
+                + (item.fixed() ? ", fixed" : "")
+                + (item.differs() ? ", differs" : "");
     }
 
     @Command(
@@ -173,11 +195,11 @@ public final class ConfigCommand extends Noun {
             description =
                     "Test a change without storing it. Without one, test the settings in effect, or those of one section.")
     int test(@Mixin Change change) throws AdminFailure {
-        JsonNode outcome =
+        SettingsOutcome outcome =
                 submit(change.isEmpty() ? Map.of("section", change.section()) : document(change), "config", "test");
         if (!admin.printsJson() && !change.isEmpty()) {
             admin.print(
-                    outcome.path("tests").isEmpty()
+                    outcome.tests().isEmpty()
                             ? "The change is valid, and names no server to test. Nothing was stored."
                             : "Nothing was stored.");
         }
@@ -212,54 +234,48 @@ public final class ConfigCommand extends Noun {
     }
 
     private int store(Map<String, Object> document, boolean force) throws AdminFailure {
-        JsonNode outcome = submit(document, "config");
+        SettingsOutcome outcome = submit(document, "config");
         if (!admin.printsJson()) {
-            if (outcome.path("changes").isEmpty()) {
+            if (outcome.changes().isEmpty()) {
                 admin.print("Nothing has changed.");
             } else {
-                admin.print(outcome.path("changes"), List.of("key", "from", "to"));
+                admin.write(CHANGES.format(outcome.changes()));
             }
-            printProblems(outcome);
-            if (!outcome.path("silent").isEmpty()) {
-                admin.print("Not confirmed: " + silent(outcome) + ". A node applies the settings when it returns.");
+            printProblems(outcome.problems());
+            if (!outcome.silent().isEmpty()) {
+                admin.print("Not confirmed: " + describe(outcome.silent())
+                        + ". A node applies the settings when it returns.");
             }
         }
-        if (!force && !outcome.path("problems").isEmpty()) {
+        if (!force && !outcome.problems().isEmpty()) {
             throw new AdminFailure("the settings are stored, but not every host uses them");
         }
         return 0;
     }
 
     /** Prints the outcome as JSON, or else its tests. */
-    private JsonNode submit(Map<String, ?> document, String... path) throws AdminFailure {
+    private SettingsOutcome submit(Map<String, ?> document, String... path) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             client.waitUpTo(PATIENCE);
             admin.progress("Checking the settings");
-            JsonNode outcome = client.post(document, path);
+            JsonNode answer = client.post(document, path);
+            SettingsOutcome outcome = Answers.read(SettingsOutcome.class, answer);
             if (admin.printsJson()) {
-                admin.print(outcome);
+                admin.print(answer);
             } else {
-                outcome.path("tests").forEach(test -> printLine(test, "section", "result"));
+                outcome.tests().forEach(test -> admin.print(test.section() + ": " + Table.printable(test.result())));
             }
             return outcome;
         }
     }
 
-    private void printProblems(JsonNode document) {
-        document.path("problems").forEach(problem -> printLine(problem, "host", "problem"));
+    private void printProblems(List<SettingsProblem> problems) {
+        problems.forEach(one -> admin.print(one.host() + ": " + Table.printable(one.problem())));
     }
 
-    private void printLine(JsonNode item, String subject, String text) {
-        admin.print(item.path(subject).asString("") + ": " + Table.text(text, item.path(text)));
-    }
-
-    private static String silent(JsonNode document) {
-        List<JsonNode> nodes = new ArrayList<>();
-        for (JsonNode one : document.path("silent")) {
-            String name =
-                    one.path("node").asString("") + " on " + one.path("host").asString("");
-            nodes.add(((ObjectNode) one.deepCopy()).put("node", name));
-        }
-        return InspectionCommands.describe(nodes);
+    private static String describe(List<SilentNode> silent) {
+        return InspectionCommands.describe(silent.stream()
+                .map(one -> new Omission(one.node() + " on " + one.host(), one.reason()))
+                .toList());
     }
 }

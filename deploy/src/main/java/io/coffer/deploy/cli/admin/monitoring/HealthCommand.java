@@ -3,6 +3,8 @@ package io.coffer.deploy.cli.admin.monitoring;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.monitoring.HealthOperations.HealthReport;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
@@ -19,7 +21,7 @@ public final class HealthCommand extends Noun {
             if (admin.printsJson()) {
                 admin.print(health);
             } else {
-                admin.write(HealthText.health(health));
+                admin.write(HealthText.health(Answers.read(HealthReport.class, health)));
             }
         }
         return 0;

@@ -1,234 +1,220 @@
 package io.coffer.deploy.cli.admin.monitoring;
 
+import static io.coffer.deploy.cli.admin.shared.Table.printable;
+import static io.coffer.deploy.cli.admin.shared.Table.size;
+
 import io.coffer.deploy.cli.admin.shared.Table;
 import io.coffer.deploy.cli.admin.shared.ToleranceText;
+import io.coffer.gateway.api.admin.cluster.BacklogJson;
+import io.coffer.gateway.api.admin.cluster.ClusterJson.Status;
+import io.coffer.gateway.api.admin.domain.SharedAddressRoutes.ListedAddress;
+import io.coffer.gateway.api.admin.monitoring.CapacityReport;
+import io.coffer.gateway.api.admin.monitoring.CapacityReport.ClassCapacity;
+import io.coffer.gateway.api.admin.monitoring.DiskBackupReport;
+import io.coffer.gateway.api.admin.monitoring.HealthOperations.HealthReport;
+import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
+import io.coffer.gateway.api.admin.monitoring.ListedCause;
+import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
+import io.coffer.gateway.feature.health.DiskBackupHealth;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
-/** Writes the status and the health for people. The sentences come from the server, so that the console has the same. */
+/** Formats the status and the health for people. The sentences come from the server, so that the console shows the same ones. */
 final class HealthText {
     private HealthText() {}
 
-    static String status(JsonNode status) {
-        ObjectNode lines = JsonNodeFactory.instance.objectNode();
-        lines.put("redundancy", text(status, "redundancy"));
-        if (status.path("nodes").asInt() > 1) {
-            int hosts = status.path("hosts").asInt();
-            int nodes = status.path("nodes").asInt();
+    static String status(Status status) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        lines.put("redundancy", status.redundancy());
+        if (status.nodes() > 1) {
             lines.put(
                     "hosts",
                     "%d of %d up, with %d of %d nodes"
                             .formatted(
-                                    hosts - status.path("hostsDown").asInt(),
-                                    hosts,
-                                    nodes - status.path("nodesDown").asInt(),
-                                    nodes));
+                                    status.hosts() - status.hostsDown(),
+                                    status.hosts(),
+                                    status.nodes() - status.nodesDown(),
+                                    status.nodes()));
         }
-        int disks = Stream.of("healthyDisks", "readOnlyDisks", "failedDisks")
-                .mapToInt(name -> status.path(name).asInt())
-                .sum();
-        // The disks of a node that is down keep their state. Only the tolerance omits them, but it counts the
-        // directories of a device as one.
-        int working = status.path("nodesDown").asInt() == 0
-                ? disks - status.path("failedDisks").asInt()
-                : status.at("/tolerance/0/present").asInt();
-        int draining = status.path("drainingDisks").asInt();
-        lines.put(
-                "disks",
-                "%d of %d working%s"
-                        .formatted(working, disks, draining == 0 ? "" : ", " + draining + " being drained"));
-        if (!status.path("tolerance").isEmpty()) {
-            lines.put("may fail now", ToleranceText.line(status.path("tolerance")));
+        lines.put("disks", disks(status));
+        if (!status.tolerance().isEmpty()) {
+            lines.put("may fail now", ToleranceText.line(status.tolerance()));
         }
-        space(lines, status.path("capacity"));
-        for (JsonNode site : status.path("siteBacklogs")) {
+        space(lines, status.capacity());
+        for (BacklogJson site : status.siteBacklogs()) {
             lines.put(
-                    "site " + text(site, "site"),
-                    site.path("volumes").asInt() == 0 ? "has caught up" : text(site, "seconds") + " seconds behind");
+                    "site " + printable(site.site()),
+                    site.volumes() == 0 ? "has caught up" : site.seconds() + " seconds behind");
         }
-        for (JsonNode shared : status.path("sharedAddresses")) {
-            JsonNode holders = shared.path("holders");
+        for (ListedAddress shared : status.sharedAddresses()) {
             lines.put(
-                    "address " + text(shared, "address"),
-                    "held by " + (holders.isEmpty() ? "no host" : Table.text("holders", holders)));
+                    "address " + printable(shared.address()),
+                    "held by " + (shared.holders().isEmpty() ? "no host" : String.join(",", shared.holders())));
         }
-        lines.put(
-                "metadata backup",
-                status.path("lastBackup").asString("").isEmpty()
-                        ? "none outside the store"
-                        : text(status, "lastBackup"));
-        diskBackup(lines, status.path("diskBackup"));
-        if (status.has("encryption")) {
-            lines.put("encryption", text(status.path("encryption"), "summary"));
-        }
-        JsonNode renewal = status.path("renewal");
-        if (renewal.isObject()) {
+        lines.put("metadata backup", status.lastBackup().isEmpty() ? "none outside the store" : status.lastBackup());
+        diskBackup(lines, status.diskBackup());
+        // A gateway of release 0.5.0 does not report the encryption.
+        Optional.ofNullable(status.encryption()).ifPresent(report -> lines.put("encryption", report.summary()));
+        ListedRenewal renewal = status.renewal();
+        if (renewal != null) {
             lines.put(
                     "renewal",
-                    "step %s of %s: %s"
-                            .formatted(
-                                    text(renewal, "stepNumber"), text(renewal, "steps"), text(renewal, "stepWords")));
+                    "step %s of %s: %s".formatted(renewal.stepNumber(), renewal.steps(), renewal.stepWords()));
         }
-        lines.put("release", text(status, "version"));
-        if (!status.path("ready").asBoolean()) {
-            lines.put("not ready", text(status, "notReady"));
+        lines.put("release", status.version());
+        if (!status.ready()) {
+            lines.put("not ready", status.notReady());
         }
-        return text(status, "summary") + "\n\n" + Table.of(lines) + causes(status, false);
+        String summary = printable(status.summary());
+        return summary + "\n\n" + Table.lines(lines) + causes(summary, status.causes(), status.notices(), false);
     }
 
-    static String health(JsonNode health) {
-        StringBuilder out = new StringBuilder(text(health, "summary")).append('\n');
-        JsonNode capacity = health.path("capacity");
-        if (capacity.isObject()) {
-            ObjectNode lines = JsonNodeFactory.instance.objectNode();
-            space(lines, capacity);
-            if (!capacity.path("fullestDisk").asString("").isEmpty()) {
-                lines.put("fullest disk", text(capacity, "fullestDiskPercent") + "%, " + text(capacity, "fullestDisk"));
-            }
-            lines.put("expected full", forecast(capacity));
-            JsonNode backup = health.path("diskBackup");
-            diskBackup(lines, backup);
-            if (!backup.path("disks").isEmpty()) {
-                lines.put(
-                        "its disks",
-                        backup.path("disks")
-                                .valueStream()
-                                .map(JsonNode::asString)
-                                .collect(Collectors.joining(", ")));
-            }
-            out.append('\n').append(Table.of(lines)).append('\n').append(ToleranceText.table(health.path("tolerance")));
+    private static String disks(Status status) {
+        int disks = status.healthyDisks() + status.readOnlyDisks() + status.failedDisks();
+        int working = disks - status.failedDisks();
+        if (status.nodesDown() > 0) {
+            // The disks of a node that is down keep their last state, and only the tolerance omits them.
+            // It is not used otherwise, because it counts the directories of one device as one disk.
+            working = status.tolerance().isEmpty()
+                    ? 0
+                    : status.tolerance().getFirst().present();
         }
-        if (health.path("alarms").isEmpty()) {
+        int draining = status.drainingDisks();
+        return "%d of %d working%s".formatted(working, disks, draining == 0 ? "" : ", " + draining + " being drained");
+    }
+
+    static String health(HealthReport health) {
+        String summary = printable(health.summary());
+        StringBuilder out = new StringBuilder(summary).append('\n');
+        CapacityReport capacity = health.capacity();
+        if (capacity != null) {
+            Map<String, String> lines = new LinkedHashMap<>();
+            space(lines, capacity);
+            if (!capacity.fullestDisk().isEmpty()) {
+                lines.put("fullest disk", capacity.fullestDiskPercent() + "%, " + capacity.fullestDisk());
+            }
+            lines.put("expected full", forecast(capacity.dailyGrowthBytes(), capacity.expectedFull()));
+            DiskBackupReport backup = health.diskBackup();
+            diskBackup(lines, backup);
+            if (backup != null && !backup.disks().isEmpty()) {
+                lines.put("its disks", String.join(", ", backup.disks()));
+            }
+            out.append('\n').append(Table.lines(lines)).append('\n').append(ToleranceText.table(health.tolerance()));
+        }
+        if (health.alarms().isEmpty()) {
             out.append("\nThere are no alarms.\n");
         }
-        return out.append(causes(health, true)).toString();
+        return out.append(causes(summary, health.causes(), health.notices(), true))
+                .toString();
     }
 
-    private static void space(ObjectNode lines, JsonNode capacity) {
-        String unknown = capacity.path("unknownBytes").asLong() == 0
-                ? ""
-                : ", " + text(capacity, "unknownBytes") + " on silent nodes";
+    private static void space(Map<String, String> lines, CapacityReport capacity) {
+        String unknown = capacity.unknownBytes() == 0 ? "" : ", " + size(capacity.unknownBytes()) + " on silent nodes";
         lines.put(
                 "used space",
                 "%s of data, %s of other files and reserves%s"
-                        .formatted(text(capacity, "dataBytes"), text(capacity, "otherBytes"), unknown));
-        if (capacity.path("keptBytes").asLong(0) > 0) {
-            lines.put("kept data", text(capacity, "keptBytes") + " of objects in recovery windows");
+                        .formatted(size(capacity.dataBytes()), size(capacity.otherBytes()), unknown));
+        if (capacity.keptBytes() > 0) {
+            lines.put("kept data", size(capacity.keptBytes()) + " of objects in recovery windows");
         }
         lines.put(
                 "free space",
                 "%s of %s, for %s of objects"
                         .formatted(
-                                text(capacity, "freeBytes"),
-                                text(capacity, "totalBytes"),
-                                text(capacity, "usableBytes")));
-        for (JsonNode one : capacity.path("classes")) {
-            String use = one.path("policies").isEmpty()
+                                size(capacity.freeBytes()), size(capacity.totalBytes()), size(capacity.usableBytes())));
+        for (ClassCapacity one : capacity.classes()) {
+            String use = one.policies().isEmpty()
                     ? "but no policy uses it"
                     : "for %s of objects under %s"
-                            .formatted(text(one, "usableBytes"), Table.text("policy", one.at("/policies/0")));
+                            .formatted(size(one.usableBytes()), one.policies().getFirst());
+            String full = one.expectedFull().isEmpty()
+                    ? ""
+                    : "; full around " + forecast(one.dailyGrowthBytes(), one.expectedFull());
             lines.put(
-                    "class " + text(one, "diskClass"),
-                    "%s of %s free, %s%s"
-                            .formatted(
-                                    text(one, "freeBytes"),
-                                    text(one, "totalBytes"),
-                                    use,
-                                    one.path("expectedFull").asString("").isEmpty()
-                                            ? ""
-                                            : "; full around " + forecast(one)));
+                    "class " + printable(one.diskClass()),
+                    "%s of %s free, %s%s".formatted(size(one.freeBytes()), size(one.totalBytes()), use, full));
         }
     }
 
-    /** A single node has no such backup, and gets no line. */
-    private static void diskBackup(ObjectNode lines, JsonNode backup) {
-        String state = backup.path("state").asString("UNAVAILABLE");
-        if (state.equals("UNAVAILABLE")) {
+    /** Adds the line about the metadata backup on the data disks. A single node has no such backup, and gets no line. */
+    private static void diskBackup(Map<String, String> lines, @Nullable DiskBackupReport backup) {
+        if (backup == null || backup.state() == DiskBackupHealth.State.UNAVAILABLE) {
             return;
         }
         List<String> facts = new ArrayList<>();
         facts.add(
-                switch (state) {
-                    case "STARTING" -> "being written for the first time";
-                    case "WRITING" -> "being written";
-                    case "STALLED" ->
-                        backup.path("behindSince").asString("").isEmpty()
-                                ? "stalled"
-                                : "behind since " + text(backup, "behindSince");
-                    default -> state.toLowerCase(Locale.ROOT);
+                switch (backup.state()) {
+                    case STARTING -> "being written for the first time";
+                    case WRITING -> "being written";
+                    case STALLED -> backup.behindSince().isEmpty() ? "stalled" : "behind since " + backup.behindSince();
+                    default -> backup.state().name().toLowerCase(Locale.ROOT);
                 });
-        int disks = backup.path("disks").size();
+        int disks = backup.disks().size();
         if (disks > 0) {
             facts.add("on " + disks + (disks == 1 ? " disk" : " disks"));
         }
-        if (!backup.path("completeUntil").asString("").isEmpty()) {
-            facts.add((state.equals("CURRENT") ? "last written " : "complete until ") + text(backup, "completeUntil"));
-            facts.add(
-                    backup.path("lastVerified").asString("").isEmpty()
-                            ? "not verified yet"
-                            : "verified " + text(backup, "lastVerified"));
+        if (!backup.completeUntil().isEmpty()) {
+            boolean isCurrent = backup.state() == DiskBackupHealth.State.CURRENT;
+            facts.add((isCurrent ? "last written " : "complete until ") + backup.completeUntil());
+            facts.add(backup.lastVerified().isEmpty() ? "not verified yet" : "verified " + backup.lastVerified());
         }
-        if (!backup.path("problem").asString("").isEmpty()) {
-            facts.add("but " + text(backup, "problem"));
+        if (!backup.problem().isEmpty()) {
+            facts.add("but " + backup.problem());
         }
         lines.put("metadata on disks", String.join(", ", facts));
     }
 
-    private static String forecast(JsonNode capacity) {
-        if (!capacity.path("dailyGrowthBytes").isNumber()) {
+    private static String forecast(@Nullable Long dailyGrowthBytes, String expectedFull) {
+        if (dailyGrowthBytes == null) {
             return "known after a day";
         }
-        return capacity.path("expectedFull").asString("").isEmpty()
+        return expectedFull.isEmpty()
                 ? "not within ten years"
-                : text(capacity, "expectedFull") + ", at " + text(capacity, "dailyGrowthBytes") + " a day";
+                : expectedFull + ", at " + size(dailyGrowthBytes) + " a day";
     }
 
-    /** Sentences that the summary has are not repeated. */
-    private static String causes(JsonNode document, boolean inDetail) {
-        String summary = text(document, "summary");
+    /** Describes each cause and notice, without the sentences that the summary already has. */
+    private static String causes(
+            String summary, List<ListedCause> causes, List<ListedCause> notices, boolean inDetail) {
         StringBuilder out = new StringBuilder();
-        for (String list : List.of("causes", "notices")) {
-            for (JsonNode cause : document.path(list)) {
-                out.append("\n%s %s: %s%s\n"
-                        .formatted(
-                                text(cause, "severity"),
-                                text(cause, "kind"),
-                                text(cause, "subject"),
-                                cause.path("since").asString("").isEmpty() ? "" : ", since " + text(cause, "since")));
-                Stream.of("problem", "impact", "remedy")
-                        .filter(name -> !cause.path(name).asString("").isEmpty())
-                        .map(name -> text(cause, name))
-                        .filter(sentence -> !summary.contains(sentence.replaceFirst("\\.$", "")))
-                        .forEach(sentence -> out.append("  ").append(sentence).append('\n'));
-                out.append(consequences(cause.path("consequences"), inDetail));
-            }
+        for (ListedCause cause :
+                Stream.concat(causes.stream(), notices.stream()).toList()) {
+            out.append("\n%s %s: %s%s\n"
+                    .formatted(
+                            cause.severity(),
+                            printable(cause.kind()),
+                            printable(cause.subject()),
+                            cause.since().isEmpty() ? "" : ", since " + printable(cause.since())));
+            Stream.of(cause.problem(), cause.impact(), cause.remedy())
+                    .filter(sentence -> !sentence.isEmpty())
+                    .map(Table::printable)
+                    .filter(sentence -> !summary.contains(sentence.replaceFirst("\\.$", "")))
+                    .forEach(sentence -> out.append("  ").append(sentence).append('\n'));
+            out.append(consequences(cause.consequences(), inDetail));
         }
         return out.toString();
     }
 
-    private static String consequences(JsonNode alarms, boolean inDetail) {
+    private static String consequences(List<ListedAlarm> alarms, boolean inDetail) {
         if (alarms.isEmpty()) {
             return "";
         }
         if (!inDetail) {
-            return alarms.valueStream()
-                    .map(alarm -> text(alarm, "kind"))
+            return alarms.stream()
+                    .map(alarm -> printable(alarm.kind()))
                     .distinct()
                     .collect(Collectors.joining(", ", "  Consequences: ", "\n"));
         }
-        return alarms.valueStream()
+        return alarms.stream()
                 .map(alarm -> "    %s (%s): %s\n"
-                        .formatted(text(alarm, "kind"), text(alarm, "subject"), text(alarm, "problem")))
+                        .formatted(printable(alarm.kind()), printable(alarm.subject()), printable(alarm.problem())))
                 .collect(Collectors.joining("", "  Consequences:\n", ""));
-    }
-
-    private static String text(JsonNode document, String member) {
-        return Table.text(member, document.path(member));
     }
 }

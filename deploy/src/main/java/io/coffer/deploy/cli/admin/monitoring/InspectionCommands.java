@@ -2,17 +2,24 @@ package io.coffer.deploy.cli.admin.monitoring;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import io.coffer.deploy.cli.admin.shared.PagePrinter;
+import io.coffer.deploy.cli.admin.shared.PagedTable;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.inspect.InspectionOperations.AuditPage;
+import io.coffer.gateway.api.admin.inspect.InspectionOperations.RequestList;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.core.audit.AuditRecord;
 import io.coffer.gateway.core.audit.ChainCheck;
+import io.coffer.gateway.core.audit.ChainCheck.Span;
+import io.coffer.gateway.feature.inspect.RecentRequest;
 import io.coffer.gateway.feature.inspect.TimeSpent;
+import io.coffer.gateway.store.peer.Omission;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -21,21 +28,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The commands that collect records from all nodes. They print what they got, and then fail if a node's records are missing. */
 public final class InspectionCommands {
-    private static final Map<String, String> REASONS = Map.of(
-            "DOWN", "is down",
-            "NOT_CONNECTED", "is not connected",
-            "NO_ANSWER", "did not answer",
-            "FILES_OFF", "writes no audit files",
-            "UNREADABLE", "cannot read its audit files",
-            "ROTATED", "rotated its audit files during the search");
-
     private InspectionCommands() {}
 
-    static int requireComplete(Iterable<JsonNode> omissions) throws AdminFailure {
+    static int requireComplete(List<Omission> omissions) throws AdminFailure {
         String missing = describe(omissions);
         if (!missing.isEmpty()) {
             throw new AdminFailure("the result is incomplete: " + missing);
@@ -43,27 +41,29 @@ public final class InspectionCommands {
         return 0;
     }
 
-    /** Empty without omissions. */
-    static String describe(Iterable<JsonNode> omissions) {
-        Set<String> sentences = new LinkedHashSet<>();
-        for (JsonNode omission : omissions) {
-            String node = omission.path("node").asString("");
-            String reason = omission.path("reason").asString("");
-            sentences.add((node.isEmpty() ? "a node" : node) + " " + REASONS.getOrDefault(reason, reason));
-        }
-        return String.join("; ", sentences);
+    /** Says which nodes are missing from a result, and why. It is empty if none is missing. */
+    static String describe(List<Omission> omissions) {
+        return omissions.stream()
+                .map(one -> (one.node().isEmpty() ? "a node" : one.node()) + " " + describe(one.reason()))
+                .distinct()
+                .collect(Collectors.joining("; "));
     }
 
-    /** The parties for which a request has waited, followed by the reason for any refusal. */
-    static String whySlow(JsonNode request) {
-        JsonNode spent = request.path("timeSpent");
-        return Stream.of(
-                        spent.isObject()
-                                ? JsonMapper.shared()
-                                        .treeToValue(spent, TimeSpent.class)
-                                        .describe()
-                                : "",
-                        request.path("why").asString(""))
+    private static String describe(Omission.Reason reason) {
+        return switch (reason) {
+            case DOWN -> "is down";
+            case NOT_CONNECTED -> "is not connected";
+            case NO_ANSWER -> "did not answer";
+            case FILES_OFF -> "writes no audit files";
+            case UNREADABLE -> "cannot read its audit files";
+            case ROTATED -> "rotated its audit files during the search";
+        };
+    }
+
+    /** Says where a request has spent its time, followed by the reason for any refusal. */
+    static String whySlow(RecentRequest request) {
+        TimeSpent spent = request.timeSpent();
+        return Stream.of(spent == null ? "" : spent.describe(), request.why())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
     }
@@ -71,6 +71,25 @@ public final class InspectionCommands {
     /** {@code coffer admin audit}. */
     @Command(name = "audit", description = "The audit log of all nodes.", synopsisSubcommandLabel = "COMMAND")
     public static final class Audit extends Noun {
+        private static final Columns<AuditRecord> RECORDS = Columns.of(AuditRecord.class)
+                .add("time", AuditRecord::time)
+                .add("account", AuditRecord::account)
+                .add("principal", AuditRecord::principal)
+                .add("operation", AuditRecord::operation)
+                .add("target", AuditRecord::target)
+                .add("outcome", AuditRecord::outcome)
+                .add("code", AuditRecord::code)
+                .add("request", AuditRecord::request);
+        private static final Columns<Span> CHAINS = Columns.of(Span.class)
+                .add("node", Span::node)
+                .add("series", Span::series)
+                .add("chain", Span::chain)
+                .add("first", Span::first)
+                .add("last", Span::last)
+                .add("records", Span::records)
+                .add("from", Span::from)
+                .add("until", Span::until);
+
         @Command(name = "search", description = "Search the audit log, newest first. --json shows all fields.")
         int search(
                 @Mixin Filter filter,
@@ -85,24 +104,23 @@ public final class InspectionCommands {
                 throw misuse("--limit must be at least 1");
             }
             Map<String, Object> parameters = filter.parameters();
-            PagePrinter printer = new PagePrinter(
-                    admin,
-                    List.of("time", "account", "principal", "operation", "target", "outcome", "code", "request"));
-            List<JsonNode> omissions = new ArrayList<>();
+            PagedTable<AuditRecord> table = new PagedTable<>(admin, RECORDS);
+            List<Omission> omissions = new ArrayList<>();
             try (AdminClient client = admin.client()) {
                 int left = limit;
                 String next;
                 do {
                     parameters.put("limit", Math.min(left, AdminRequest.MAX_LIMIT));
-                    JsonNode page = client.getWith(parameters, "audit");
-                    printer.print(page.path("items"));
-                    page.path("omissions").forEach(omissions::add);
-                    left -= page.path("items").size();
-                    next = page.path("next").asString("");
+                    JsonNode answer = client.getWith(parameters, "audit");
+                    AuditPage page = Answers.read(AuditPage.class, answer);
+                    table.print(Answers.items(answer));
+                    omissions.addAll(page.omissions());
+                    left -= page.items().size();
+                    next = Objects.requireNonNullElse(page.next(), "");
                     parameters.put("after", next);
                 } while (left > 0 && !next.isEmpty());
             }
-            printer.end();
+            table.end();
             return requireComplete(omissions);
         }
 
@@ -118,13 +136,10 @@ public final class InspectionCommands {
                         List<String> files)
                 throws AdminFailure {
             ChainCheck.Report report = AuditCopies.check(files);
-            JsonNode document = JsonMapper.shared().valueToTree(report);
             if (admin.printsJson()) {
-                admin.print(document);
+                admin.print(JsonMapper.shared().writeValueAsString(report));
             } else {
-                admin.print(
-                        document.path("chains"),
-                        List.of("node", "series", "chain", "first", "last", "records", "from", "until"));
+                admin.write(CHAINS.format(report.chains()));
                 admin.print("");
                 admin.print(
                         report.problemCount() == 0
@@ -245,13 +260,20 @@ public final class InspectionCommands {
             try (AdminClient client = admin.client()) {
                 JsonNode list =
                         client.getWith(given("kind", kind, "text", text, "limit", Integer.toString(limit)), "requests");
-                if (!admin.printsJson() && kind.equalsIgnoreCase("slow")) {
-                    list.path("items").forEach(request -> ((ObjectNode) request).put("why", whySlow(request)));
-                }
+                boolean slow = kind.equalsIgnoreCase("slow");
                 admin.print(
-                        list.path("items"),
-                        List.of("time", "node", "account", "from", "operation", "target", "status", "millis", "why"));
-                return requireComplete(list.path("omissions"));
+                        Answers.items(list),
+                        Columns.of(RecentRequest.class)
+                                .add("time", RecentRequest::time)
+                                .add("node", RecentRequest::node)
+                                .add("account", RecentRequest::account)
+                                .add("from", RecentRequest::from)
+                                .add("operation", RecentRequest::operation)
+                                .add("target", RecentRequest::target)
+                                .add("status", RecentRequest::status)
+                                .add("millis", RecentRequest::millis)
+                                .add("why", request -> slow ? whySlow(request) : request.why()));
+                return requireComplete(Answers.read(RequestList.class, list).omissions());
             }
         }
     }

@@ -2,14 +2,13 @@ package io.coffer.deploy.cli.admin.monitoring;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.HostNames;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
-import java.util.Map;
+import io.coffer.gateway.api.admin.cluster.JobOperations.JobProcess;
+import io.coffer.gateway.api.admin.cluster.JobOperations.ListedJob;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin job}. */
 @Command(
@@ -21,61 +20,55 @@ public final class JobCommand extends Noun {
 
     @Command(name = "list", description = "List the jobs of the cluster with their state, progress and last error.")
     int list() throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            JsonNode jobs = client.list(Map.of(), "jobs");
-            if (!admin.printsJson()) {
-                HostNames names = HostNames.of(client);
-                jobs.forEach(job -> ((ObjectNode) job)
-                        .put("progress", progress(job))
-                        .put("late", late(job))
-                        .put("owners", owners(job, names)));
-            }
-            admin.print(
-                    jobs,
-                    List.of("name", "state", "owners", "lastRun", "progress?", "expectedEnd?", "late?", "lastError?"));
-        }
-        return 0;
+        return listByHost(
+                "jobs",
+                names -> Columns.of(ListedJob.class)
+                        .add("name", ListedJob::name)
+                        .add("state", ListedJob::state)
+                        .add("owners", job -> owners(job, names))
+                        .add("last run", ListedJob::lastRun)
+                        .optional("progress", JobCommand::progress)
+                        .optional("expected end", ListedJob::expectedEnd)
+                        .optional("late", JobCommand::late)
+                        .optional("last error", ListedJob::lastError));
     }
 
-    /** The names of all owners would push the later columns off the screen. */
-    private static String owners(JsonNode job, HostNames names) {
-        JsonNode owners = job.path("owners");
-        return owners.size() > 1
-                ? owners.size() + " nodes"
-                : names.node(owners.path(0).asString(""));
+    /** Several owners are only counted, because their names would push the later columns off the screen. */
+    private static String owners(ListedJob job, HostNames names) {
+        return switch (job.owners().size()) {
+            case 0 -> "";
+            case 1 -> names.node(job.owners().getFirst());
+            default -> job.owners().size() + " nodes";
+        };
     }
 
-    private static String late(JsonNode job) {
-        long minutes = Math.ceilDiv(job.path("lateSeconds").asLong(0), 60);
+    private static String late(ListedJob job) {
+        long minutes = Math.ceilDiv(job.lateSeconds(), 60);
         return minutes == 0 ? "" : (minutes < 60 ? "" : minutes / 60 + "h ") + minutes % 60 + "m";
     }
 
-    private static String progress(JsonNode job) {
-        long done = job.path("done").asLong(0);
-        long total = job.path("total").asLong(0);
-        String unit = job.path("unit").asString("");
-        if (total > 0) {
-            return done + " of " + total + " " + unit;
+    private static String progress(ListedJob job) {
+        if (job.total() > 0) {
+            return job.done() + " of " + job.total() + " " + job.unit();
         }
-        return done > 0 ? done + " " + unit : "";
+        return job.done() > 0 ? job.done() + " " + job.unit() : "";
     }
 
     @Command(name = "show", description = "Show a job, and its status in each process.")
     int show(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
-        List<String> columns = List.of(
-                "node",
-                "state",
-                "reported",
-                "lastRun",
-                "done?",
-                "total?",
-                "expectedEnd?",
-                "lateSeconds?",
-                "lastError?");
         try (AdminClient client = admin.client()) {
-            JsonNode shown = client.get("jobs", job);
-            HostNames.forTables(admin, client).addTo(shown.path("processes"));
-            admin.print(shown, Map.of("processes", columns));
+            HostNames names = HostNames.of(client);
+            Columns<JobProcess> columns = Columns.of(JobProcess.class)
+                    .add("node", process -> names.node(process.node()))
+                    .add("state", JobProcess::state)
+                    .add("reported", JobProcess::reported)
+                    .add("last run", JobProcess::lastRun)
+                    .optional("done", JobProcess::done)
+                    .optional("total", JobProcess::total)
+                    .optional("expected end", JobProcess::expectedEnd)
+                    .optional("late seconds", JobProcess::lateSeconds)
+                    .optional("last error", JobProcess::lastError);
+            admin.print(client.get("jobs", job), ListedJob.class, shown -> columns.paragraph(shown.processes()));
         }
         return 0;
     }

@@ -2,8 +2,11 @@ package io.coffer.deploy.cli.admin.monitoring;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.inspect.LogLevelOperations.LogLevel;
+import io.coffer.gateway.api.admin.inspect.LogLevelOperations.LogLevelList;
 import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -16,6 +19,11 @@ import tools.jackson.databind.JsonNode;
 public final class LogLevelCommand extends Noun {
     private static final String PATH = "log-levels";
     private static final String NODE = "The name or id of one node. Default: all nodes";
+
+    private static final Columns<LogLevel> LOGGERS =
+            Columns.of(LogLevel.class).add("node", LogLevel::node).add("logger", LogLevel::logger);
+    private static final Columns<LogLevel> LEVELS =
+            LOGGERS.add("level", LogLevel::level).add("until", LogLevel::until);
 
     @Command(name = "list", description = "List the changed levels of all nodes.")
     int list() throws AdminFailure {
@@ -58,22 +66,25 @@ public final class LogLevelCommand extends Noun {
             @Option(names = "--node", paramLabel = "NODE", defaultValue = "", description = NODE) String node)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            JsonNode ended = Objects.requireNonNull(client.ask("DELETE", Map.of("logger", logger, "node", node), PATH));
+            JsonNode answer =
+                    Objects.requireNonNull(client.ask("DELETE", Map.of("logger", logger, "node", node), PATH));
             if (admin.printsJson()) {
-                return print(ended);
+                return print(answer);
             }
-            if (ended.path("items").isEmpty()) {
+            LogLevelList ended = Answers.read(LogLevelList.class, answer);
+            if (ended.items().isEmpty()) {
                 admin.print("No level had been changed.");
             } else {
                 admin.print("These loggers are back at their configured levels:");
-                admin.print(ended.path("items"), List.of("node", "logger"));
+                admin.write(LOGGERS.format(ended.items()));
             }
-            return InspectionCommands.requireComplete(ended.path("omissions"));
+            return InspectionCommands.requireComplete(ended.omissions());
         }
     }
 
     private int print(JsonNode list) throws AdminFailure {
-        admin.print(list.path("items"), List.of("node", "logger", "level", "until"));
-        return InspectionCommands.requireComplete(list.path("omissions"));
+        admin.print(Answers.items(list), LEVELS);
+        return InspectionCommands.requireComplete(
+                Answers.read(LogLevelList.class, list).omissions());
     }
 }

@@ -6,6 +6,9 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.monitoring.ScrapeRoutes.ScrapeConfig;
+import io.coffer.gateway.api.admin.monitoring.ScrapeRoutes.ScrapeTarget;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,19 +75,20 @@ public final class ScrapeConfigCommand implements Callable<Integer> {
                     "--name takes up to 63 letters, digits, dots and hyphens, and begins with a letter or digit");
         }
         try {
-            // Before the call, which may revoke the token that is in use.
+            // The directory is checked first, because the call may revoke the token that is in use.
             Optional<FileSystem> place = directory == null ? Optional.empty() : Optional.of(open(directory));
-            JsonNode facts;
+            JsonNode answer;
             try (AdminClient client = admin.client()) {
-                facts = client.post(Map.of("newToken", newToken), "scrape-config");
+                answer = client.post(Map.of("newToken", newToken), "scrape-config");
             }
+            ScrapeConfig facts = Answers.read(ScrapeConfig.class, answer);
             PrometheusFile file = file(facts);
             warn(facts);
             if (place.isPresent()) {
                 write(place.get(), file);
             }
             if (admin.printsJson()) {
-                admin.print(facts);
+                admin.print(answer);
             } else if (place.isEmpty()) {
                 admin.write(file.alone());
             } else {
@@ -115,27 +119,24 @@ public final class ScrapeConfigCommand implements Callable<Integer> {
         return place;
     }
 
-    private PrometheusFile file(JsonNode facts) throws AdminFailure {
-        List<URI> targets = facts.path("targets")
-                .valueStream()
-                .sorted(Comparator.comparing(
-                        (JsonNode target) -> !target.path("up").asBoolean()))
-                .map(target -> URI.create((target.path("secure").asBoolean() ? "https://" : "http://")
-                        + target.path("address").asString()))
+    private PrometheusFile file(ScrapeConfig facts) throws AdminFailure {
+        List<URI> targets = facts.targets().stream()
+                .sorted(Comparator.comparing((ScrapeTarget target) -> !target.up()))
+                .map(target -> URI.create((target.secure() ? "https://" : "http://") + target.address()))
                 .distinct()
                 .limit(DISCOVERY_SOURCES)
                 .toList();
         if (targets.isEmpty()) {
             throw new AdminFailure("the cluster has no gateway yet, and only gateways serve the metrics of hosts");
         }
-        boolean single = facts.path("singleNode").asBoolean();
+        boolean single = facts.singleNode();
         boolean secure = targets.stream().anyMatch(target -> target.getScheme().equals("https"));
         return new PrometheusFile(
-                name.isEmpty() ? facts.path("clusterId").asString().substring(0, SHORT_ID) : name,
+                name.isEmpty() ? facts.clusterId().substring(0, SHORT_ID) : name,
                 targets,
                 !single,
-                facts.path("token").asString(),
-                secure ? authorities(facts.path("authority").asString()) : "",
+                facts.token(),
+                secure ? authorities(facts.authority()) : "",
                 // This command has just verified the certificate of a single node under that name.
                 secure && single ? admin.connection().address().getHost().replaceAll("[\\[\\]]", "") : "");
     }
@@ -157,15 +158,13 @@ public final class ScrapeConfigCommand implements Callable<Integer> {
                 .collect(Collectors.joining());
     }
 
-    private void warn(JsonNode facts) {
+    private void warn(ScrapeConfig facts) {
         PrintWriter err = spec.commandLine().getErr();
-        if (facts.path("targets")
-                .valueStream()
-                .anyMatch(target -> target.path("loopback").asBoolean())) {
+        if (facts.targets().stream().anyMatch(ScrapeTarget::loopback)) {
             err.println(
                     "Note: a target listens only on its loopback address. Change admin.address if Prometheus runs elsewhere.");
         }
-        if (facts.path("limited").asBoolean()) {
+        if (facts.limited()) {
             err.println("Note: the address of Prometheus must be in admin.console.metrics-from.");
         }
         err.flush();

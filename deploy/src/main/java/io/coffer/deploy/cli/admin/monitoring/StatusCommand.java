@@ -3,6 +3,8 @@ package io.coffer.deploy.cli.admin.monitoring;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.cluster.ClusterJson.Status;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
@@ -16,7 +18,7 @@ public final class StatusCommand extends Noun {
             if (admin.printsJson()) {
                 admin.print(status);
             } else {
-                admin.write(HealthText.status(status));
+                admin.write(HealthText.status(Answers.read(Status.class, status)));
             }
         }
         return 0;

@@ -2,8 +2,11 @@ package io.coffer.deploy.cli.admin.monitoring;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.feature.inspect.load.Load.Top;
+import io.coffer.gateway.feature.inspect.load.LoadRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +14,6 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin top}. */
 @Command(
@@ -38,23 +40,24 @@ public final class TopCommand extends Noun {
     public Integer call() throws AdminFailure {
         Map<String, Object> query = given("sort", sort, "limit", Integer.toString(limit));
         try (AdminClient client = admin.client()) {
-            JsonNode top = client.getWith(query, "top");
+            JsonNode answer = client.getWith(query, "top");
+            Top top = Answers.read(Top.class, answer);
             if (admin.printsJson()) {
-                admin.print(top);
+                admin.print(answer);
             } else if (once || !admin.terminal().isPresent()) {
                 admin.write(text(top));
             } else {
                 follow(client, query, top);
                 return 0;
             }
-            return InspectionCommands.requireComplete(top.path("omissions"));
+            return InspectionCommands.requireComplete(top.omissions());
         }
     }
 
-    private void follow(AdminClient client, Map<String, Object> query, JsonNode first) throws AdminFailure {
+    private void follow(AdminClient client, Map<String, Object> query, Top first) throws AdminFailure {
         try {
-            for (JsonNode top = first; ; top = client.getWith(query, "top")) {
-                String missing = InspectionCommands.describe(top.path("omissions"));
+            for (Top top = first; ; top = Answers.read(Top.class, client.getWith(query, "top"))) {
+                String missing = InspectionCommands.describe(top.omissions());
                 admin.write(CLEAR_SCREEN + text(top) + (missing.isEmpty() ? "" : "\nIncomplete: " + missing + "\n"));
                 Thread.sleep(REFRESH);
             }
@@ -63,31 +66,25 @@ public final class TopCommand extends Noun {
         }
     }
 
-    private String text(JsonNode top) {
-        String tables = table(top.path("keys"), "key")
-                + table(top.path("addresses"), "address")
-                + table(top.path("buckets"), "bucket")
-                + table(top.path("disks"), "disk");
+    private String text(Top top) {
+        String tables = table(top.keys(), "key")
+                + table(top.addresses(), "address")
+                + table(top.buckets(), "bucket")
+                + table(top.disks(), "disk");
         return tables.isEmpty()
                 ? "No request has ended in the last minute.\n"
                 : "The last minute, by " + sort.toLowerCase(Locale.ROOT) + ":\n" + tables;
     }
 
-    private static String table(JsonNode rows, String subject) {
-        String account = subject.equals("address") ? "lastAccount" : "account";
-        rows.forEach(row -> ((ObjectNode) row).set(subject, row.path("name")).set(account, row.path("account")));
-        return rows.isEmpty()
-                ? ""
-                : "\n"
-                        + Table.of(
-                                rows,
-                                List.of(
-                                        subject,
-                                        account + "?",
-                                        "requests",
-                                        "bytes",
-                                        "errors",
-                                        "meanMillis",
-                                        "lastError?"));
+    private static String table(List<LoadRow> rows, String subject) {
+        return Columns.of(LoadRow.class)
+                .add(subject, LoadRow::name)
+                .optional(subject.equals("address") ? "last account" : "account", LoadRow::account)
+                .add("requests", LoadRow::requests)
+                .bytes("bytes", LoadRow::bytes)
+                .add("errors", LoadRow::errors)
+                .add("mean millis", LoadRow::meanMillis)
+                .optional("last error", LoadRow::lastError)
+                .paragraph(rows);
     }
 }

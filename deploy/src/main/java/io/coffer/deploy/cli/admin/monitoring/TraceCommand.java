@@ -6,10 +6,16 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.inspect.TraceOperations.TraceBatch;
+import io.coffer.gateway.api.admin.inspect.TraceOperations.TraceStart;
+import io.coffer.gateway.feature.inspect.RecentRequest;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +24,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.StringNode;
 
 /** {@code coffer admin trace}. Requests go to standard output, and notes about gaps to standard error. */
 @Command(
@@ -68,7 +73,8 @@ public final class TraceCommand implements Callable<Integer> {
         Map<String, Object> query = Noun.given("bucket", bucket, "slow", slow, "text", text);
         query.putAll(Noun.flag("errors", errors));
         try (AdminClient client = admin.client()) {
-            query.put("after", client.post(Map.of(), "trace").path("next").asString(""));
+            TraceStart start = client.post(TraceStart.class, Map.of(), "trace");
+            query.put("after", start.next());
             long began = System.nanoTime();
             boolean more = poll(client, query);
             note("following the requests of all gateways");
@@ -89,7 +95,7 @@ public final class TraceCommand implements Callable<Integer> {
         }
     }
 
-    /** A trace outlasts the restart of the gateway that it calls, and a change of leader. */
+    /** Polls, and only reports a transient failure, so that a trace survives the restart of its gateway and a change of leader. */
     private boolean pollPatiently(AdminClient client, Map<String, Object> query) throws AdminFailure {
         try {
             return poll(client, query);
@@ -104,39 +110,37 @@ public final class TraceCommand implements Callable<Integer> {
 
     /** Prints one batch and advances the cursor. Returns whether more requests are ready. */
     private boolean poll(AdminClient client, Map<String, Object> query) throws AdminFailure {
-        JsonNode batch = client.getWith(query, "trace");
-        query.put("after", batch.path("next").asString(""));
-        StringBuilder lines = new StringBuilder();
-        for (JsonNode request : batch.path("items").valueStream().limit(limit).toList()) {
-            lines.append(admin.printsJson() ? request.toString() : line(request))
-                    .append('\n');
-            limit--;
+        JsonNode answer = client.getWith(query, "trace");
+        TraceBatch batch = Answers.read(TraceBatch.class, answer);
+        query.put("after", batch.next());
+        Stream<String> all = admin.printsJson()
+                ? Answers.items(answer).valueStream().map(JsonNode::toString)
+                : batch.items().stream().map(this::line);
+        List<String> lines = all.limit(limit).toList();
+        limit -= lines.size();
+        admin.write(lines.stream().map(line -> line + '\n').collect(Collectors.joining()));
+        if (batch.missed() > 0) {
+            note(batch.missed() + " requests ended too fast to be examined");
         }
-        admin.write(lines.toString());
-        if (batch.path("missed").asLong(0) > 0) {
-            note(batch.path("missed").asLong(0) + " requests ended too fast to be examined");
-        }
-        report(InspectionCommands.describe(batch.path("omissions")));
-        return batch.path("more").asBoolean(false);
+        report(InspectionCommands.describe(batch.omissions()));
+        return batch.more();
     }
 
-    private String line(JsonNode request) {
+    private String line(RecentRequest request) {
         String line = "%-24s %s %s %s %s %s %s %s ms, %s in, %s out"
-                .formatted(Stream.of(
-                                "time",
-                                "node",
-                                "from",
-                                "account",
-                                "status",
-                                "operation",
-                                "target",
-                                "millis",
-                                "receivedBytes",
-                                "sentBytes")
-                        .map(name -> Table.text(name, request.path(name)))
-                        .toArray());
-        JsonNode why = slow.isEmpty() ? request.path("why") : StringNode.valueOf(InspectionCommands.whySlow(request));
-        return why.asString("").isEmpty() ? line : line + ": " + Table.text("why", why);
+                .formatted(
+                        Table.printable(request.time()),
+                        Table.printable(request.node()),
+                        Table.printable(request.from()),
+                        Table.printable(request.account()),
+                        request.status(),
+                        Table.printable(request.operation()),
+                        Table.printable(request.target()),
+                        request.millis(),
+                        Table.size(request.receivedBytes()),
+                        Table.size(request.sentBytes()));
+        String why = slow.isEmpty() ? request.why() : InspectionCommands.whySlow(request);
+        return why.isEmpty() ? line : line + ": " + Table.printable(why);
     }
 
     private void report(String current) {

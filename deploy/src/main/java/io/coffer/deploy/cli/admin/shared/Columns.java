@@ -1,6 +1,5 @@
 package io.coffer.deploy.cli.admin.shared;
 
-import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.client.Answers;
 import java.util.Collection;
 import java.util.List;
@@ -48,11 +47,11 @@ public final class Columns<T extends Record> {
 
     /** Adds a column of sizes, each with its unit. */
     public Columns<T> bytes(String heading, Function<T, @Nullable Long> value) {
-        return with(heading, row -> size(value.apply(row)), false);
+        return with(heading, row -> Table.size(value.apply(row)), false);
     }
 
     public Columns<T> optionalBytes(String heading, Function<T, @Nullable Long> value) {
-        return with(heading, row -> size(value.apply(row)), true);
+        return with(heading, row -> Table.size(value.apply(row)), true);
     }
 
     private Columns<T> with(String heading, Function<T, String> cell, boolean isOptional) {
@@ -64,6 +63,11 @@ public final class Columns<T extends Record> {
     /** The table of these rows, with its headings. */
     public String format(List<T> rows) {
         return format(rows, headingsFor(rows));
+    }
+
+    /** The table after an empty line, or nothing if there are no rows. */
+    public String paragraph(List<T> rows) {
+        return rows.isEmpty() ? "" : "\n" + format(rows);
     }
 
     List<T> read(JsonNode items) {
@@ -110,12 +114,6 @@ public final class Columns<T extends Record> {
             out.append(line.toString().stripTrailing()).append('\n');
         }
         return out.toString();
-    }
-
-    private static String size(@Nullable Long bytes) {
-        return bytes == null || bytes < 0
-                ? text(bytes)
-                : DataSize.ofBytes(bytes).rounded();
     }
 
     private static String text(@Nullable Object value) {

@@ -3,21 +3,25 @@ package io.coffer.deploy.cli.admin.shared;
 import io.coffer.common.cluster.Host;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.gateway.api.admin.hardware.DiskOperations.ListedDisk;
+import io.coffer.gateway.api.admin.hardware.ListedNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives the rows of a table the names that operators use: {@code node}, {@code host}, and {@code disk} as {@code HOST:PATH}.
+ * Finds the names that operators use for nodes, hosts and disks. It asks the store for its nodes when the first name is needed.
  * Used by one command.
  */
 public final class HostNames {
     /** The node of a single-node deployment has no name. */
     private static final String UNNAMED_NODE = "server";
+
+    private static final Set<String> DOWN = Set.of("DOWN", "LOST");
 
     private record Names(String node, String host) {}
 
@@ -28,7 +32,7 @@ public final class HostNames {
     private final Map<String, Names> known = new HashMap<>();
 
     private boolean hasAsked;
-    private JsonNode nodes = MissingNode.getInstance();
+    private List<ListedNode> nodes = List.of();
 
     private HostNames(AdminClient client, boolean isWanted) {
         this.client = client;
@@ -62,25 +66,17 @@ public final class HostNames {
         return items;
     }
 
-    /** Like {@link #addTo}, and {@linkplain #markUnreachable marks} the disks of nodes that are down. */
-    public JsonNode addToDisks(JsonNode disks) {
-        addTo(disks);
-        markUnreachable(disks, nodes);
-        return disks;
+    /** The {@linkplain #state(ListedDisk, List) state of a disk} for operators. */
+    public String state(ListedDisk disk) {
+        readNodes();
+        return state(disk, nodes);
     }
 
-    /** The API keeps the last state that a disk has reported, which says nothing while its node is down. */
-    public static void markUnreachable(JsonNode disks, JsonNode nodes) {
-        Set<JsonNode> down = nodes.valueStream()
-                .filter(node -> node.path("state").asString("").matches("DOWN|LOST"))
-                .map(node -> node.path("nodeId"))
-                .collect(Collectors.toSet());
-        for (JsonNode disk : disks) {
-            if (down.contains(disk.path("nodeId"))
-                    && !disk.path("state").asString("").equals("FAILED")) {
-                ((ObjectNode) disk).put("state", "UNREACHABLE");
-            }
-        }
+    /** The state of a disk, or UNREACHABLE while its node is down. The API keeps the last state that the disk has reported, which may be stale then. */
+    public static String state(ListedDisk disk, List<ListedNode> nodes) {
+        boolean isDown = nodes.stream()
+                .anyMatch(node -> node.nodeId().equals(disk.nodeId()) && DOWN.contains(node.state()));
+        return isDown && !disk.state().equals("FAILED") ? "UNREACHABLE" : disk.state();
     }
 
     /** The name of a node that the API shows by its id. */
@@ -106,27 +102,24 @@ public final class HostNames {
         }
         hasAsked = true;
         try {
-            nodes = client.list(Map.of(), "nodes");
+            nodes = client.list(ListedNode.class, Map.of(), "nodes");
         } catch (AdminFailure e) {
-            // A table is needed most while the cluster is in trouble, and NODE:PATH names a disk too.
+            // A table must also be printed while the cluster is in trouble. It then shows nodes in place of hosts.
             return;
         }
         Map<String, String> hosts =
-                Host.names(nodes.valueStream().map(HostNames::location).collect(Collectors.toSet()));
-        for (JsonNode node : nodes) {
-            String name = node.path("name").asString("");
-            String id = node.path("nodeId").asString(name);
-            String label = !name.isEmpty() ? name : nodes.size() == 1 ? UNNAMED_NODE : id;
+                Host.names(nodes.stream().map(HostNames::location).collect(Collectors.toSet()));
+        for (ListedNode node : nodes) {
+            String label = !node.name().isEmpty() ? node.name() : nodes.size() == 1 ? UNNAMED_NODE : node.nodeId();
             Names names =
                     new Names(label, location(node).isEmpty() ? label : hosts.getOrDefault(location(node), label));
-            known.put(id, names);
+            known.put(node.nodeId(), names);
             known.put(label, names);
         }
     }
 
-    /** Empty unless it names a host. */
-    private static String location(JsonNode node) {
-        String location = node.path("location").asString("");
-        return location.matches("[^/]*/[^/]*/[^/]+") ? location : "";
+    /** The node's location, or the empty text if that does not name a host. */
+    private static String location(ListedNode node) {
+        return node.location().matches("[^/]*/[^/]*/[^/]+") ? node.location() : "";
     }
 }

@@ -7,10 +7,12 @@ import io.coffer.deploy.cli.admin.client.CodeOption;
 import io.coffer.deploy.cli.admin.client.CodeSessions;
 import io.coffer.deploy.cli.admin.client.Connection;
 import io.coffer.deploy.cli.admin.client.Terminal;
+import io.coffer.deploy.client.Answers;
 import io.coffer.deploy.client.StoreClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -102,7 +104,7 @@ public abstract class Invocation {
         backupHost = host;
     }
 
-    /** It prepares nothing unless the command manages the cluster of this host. */
+    /** Prepares backup directories on this host, but only if the command manages this host's own cluster. */
     public BackupHost backupHost() {
         return connection.usesHostDefaults() ? backupHost : BackupHost.NONE;
     }
@@ -153,6 +155,14 @@ public abstract class Invocation {
     /** Prints a list: as the API has sent it, or as a table. */
     public <T extends Record> void print(JsonNode items, Columns<T> columns) {
         write(json ? items.toString() + '\n' : columns.format(columns.read(items)));
+    }
+
+    /** Prints a document: as the API has sent it, or line by line, followed by the tables of its lists of records. */
+    public <T extends Record> void print(JsonNode document, Class<T> type, Function<T, String> tables) {
+        write(
+                json
+                        ? document.toString() + '\n'
+                        : Table.withoutTables(document, type) + tables.apply(Answers.read(type, document)));
     }
 
     /** Prints a list: as JSON, or as a table of these members. */

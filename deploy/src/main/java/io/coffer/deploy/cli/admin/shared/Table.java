@@ -1,27 +1,32 @@
 package io.coffer.deploy.cli.admin.shared;
 
 import io.coffer.common.unit.DataSize;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Shows documents to people: lists in columns, single ones line by line. */
 public final class Table {
     private static final String GAP = "  ";
 
-    /** How members end that are numbers of bytes. */
+    /** Matches the names of members that are numbers of bytes. */
     private static final Pattern BYTES = Pattern.compile("(?i)bytes(In|Out)?$");
 
     private static final String OPTIONAL = "?";
     private static final Set<String> BLANK = Set.of("-", "false", "0", "0 B");
 
-    /** With those that reverse the direction of text. */
+    /** Control characters, including those that change the direction of text. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 
     private Table() {}
@@ -72,18 +77,45 @@ public final class Table {
         return out.toString();
     }
 
-    /** Revisions are for programs, so they are left out. */
+    /** Formats each member of a document as a line. Revisions are for programs, so they are left out. */
     public static String of(JsonNode document) {
-        List<String> names = document.propertyNames().stream()
-                .filter(name -> !name.equals("revision") && !name.endsWith("Revision"))
-                .toList();
-        int width = names.stream().mapToInt(String::length).max().orElse(0);
-        StringBuilder out = new StringBuilder();
-        for (String name : names) {
-            out.append(name).repeat(' ', width - name.length()).append(GAP).append(text(name, document.path(name)));
-            out.append('\n');
+        Map<String, String> lines = new LinkedHashMap<>();
+        document.forEachEntry((name, value) -> lines.put(name, text(name, value)));
+        lines.keySet().removeIf(name -> name.equals("revision") || name.endsWith("Revision"));
+        return lines(lines);
+    }
+
+    /** Like {@link #of(JsonNode)}, but without the members that are lists of records, which need tables of their own. */
+    static String withoutTables(JsonNode document, Class<? extends Record> type) {
+        ObjectNode lines = (ObjectNode) document.deepCopy();
+        for (RecordComponent member : type.getRecordComponents()) {
+            if (member.getGenericType() instanceof ParameterizedType list
+                    && list.getActualTypeArguments()[0] instanceof Class<?> item
+                    && item.isRecord()) {
+                lines.remove(member.getName());
+            }
         }
+        return of(lines);
+    }
+
+    /** Formats each entry as a line, with the values aligned. */
+    public static String lines(Map<String, ?> values) {
+        int width = values.keySet().stream().mapToInt(String::length).max().orElse(0);
+        StringBuilder out = new StringBuilder();
+        values.forEach((name, value) -> out.append(name)
+                .repeat(' ', width - name.length())
+                .append(GAP)
+                .append(printable(value.toString()))
+                .append('\n'));
         return out.toString();
+    }
+
+    /** A number of bytes with its unit, or a dash for null. */
+    public static String size(@Nullable Long bytes) {
+        if (bytes == null) {
+            return "-";
+        }
+        return bytes < 0 ? bytes.toString() : DataSize.ofBytes(bytes).rounded();
     }
 
     /** {@code accountId} becomes {@code ACCOUNT ID}. */
@@ -107,9 +139,7 @@ public final class Table {
             return CONTROL.matcher(names(value)).replaceAll("?");
         }
         if (value.isIntegralNumber() && BYTES.matcher(name).find()) {
-            return value.asLong() < 0
-                    ? value.asString("")
-                    : DataSize.ofBytes(value.asLong()).rounded();
+            return size(value.asLong());
         }
         String text = value.isObject() ? value.toString() : value.asString("");
         return printable(text);
