@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Backups of the metadata in the admin interface. It only takes orders: a metaserver carries them out. Thread-safe. */
-final class BackupOperations {
+public final class BackupOperations {
     static final String PUT_SCHEDULE = "PutBackupSchedule";
 
     private static final String SUBJECT = "the metadata backups";
@@ -49,7 +49,7 @@ final class BackupOperations {
         this.clock = parts.clock();
     }
 
-    record ListedBackup(
+    public record ListedBackup(
             String id,
             @Meaning("Counts the attempts.") long job,
             String location,

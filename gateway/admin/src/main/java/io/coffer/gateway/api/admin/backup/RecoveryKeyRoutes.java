@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 
 /** The routes for the key of the backup on the data disks. None deletes that backup, switches it off, or shows a key twice. */
 public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSupplier isCluster) {
-    record CreatedRecoveryKey(
+    public record CreatedRecoveryKey(
             @Meaning("It is never shown again.") String key,
 
             @Meaning("Whether an earlier key stays valid until this one is confirmed.")
@@ -32,7 +32,7 @@ public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSu
         }
     }
 
-    record ConfirmedRecoveryKey(
+    public record ConfirmedRecoveryKey(
             @Meaning("Whether the key has now replaced an earlier one.")
             boolean replaced) {}
 

@@ -15,7 +15,7 @@ import io.coffer.gateway.feature.health.Redundancy;
 import java.util.List;
 
 /** How whole the volumes are, and what is being done about those that aren't. */
-record RepairJson(
+public record RepairJson(
         @Meaning("Redundancy in one word, of the volumes alone; never WHOLE before repair is done.")
         String redundancy,
 
@@ -65,9 +65,9 @@ record RepairJson(
     static final int MAX_MEMBERS = 1000;
 
     /** @see Exposure */
-    record Exposed(int spare, int missing, int volumes) {}
+    public record Exposed(int spare, int missing, int volumes) {}
 
-    record UnsettledSlot(
+    public record UnsettledSlot(
             String volumeId,
             int index,
             int spare,

@@ -31,7 +31,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Event targets in the admin API. Thread-safe. */
-final class TargetOperations {
+public final class TargetOperations {
     private final BucketEvents events;
     private final AdminScopeCheck reach;
 
@@ -73,7 +73,7 @@ final class TargetOperations {
 
     record TargetDelivery(long waiting, long lost, long setAside, String failure) {}
 
-    record ComparedEventTarget(
+    public record ComparedEventTarget(
             @Meaning("The names of the fields that differ.") List<String> fields) {}
 
     record ListedSetAsideEvent(

@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Orphaned chunks that wait for an operator's approval, in the admin interface. Thread-safe. */
-final class OrphanOperations {
+public final class OrphanOperations {
     private final MetadataService metadata;
     private final HardwareNames names;
     private final NamedValue<HeldOrphans, RequestException> orphans;
@@ -30,7 +30,7 @@ final class OrphanOperations {
                 metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
     }
 
-    record ListedOrphans(
+    public record ListedOrphans(
             String diskId,
             String node,
             String path,

@@ -96,11 +96,11 @@ public final class EntityJson {
             @Meaning("Empty for a local user.") String origin) {}
 
     /** A policy that a user has through a group which the caller may see. */
-    record GroupPolicy(String name, String group, boolean inline) {}
+    public record GroupPolicy(String name, String group, boolean inline) {}
 
-    record PolicyUse(@Meaning("user, group or role.") String kind, String name, boolean boundary) {}
+    public record PolicyUse(@Meaning("user, group or role.") String kind, String name, boolean boundary) {}
 
-    record ShownUser(
+    public record ShownUser(
             String name,
             String arn,
             String userId,
@@ -144,7 +144,7 @@ public final class EntityJson {
     public record GroupDetails(
             long members, @Meaning("Attached and inline.") List<String> policies) {}
 
-    record ShownGroup(
+    public record ShownGroup(
             String name,
             String arn,
             String description,
@@ -200,7 +200,7 @@ public final class EntityJson {
         }
     }
 
-    record ShownPolicy(
+    public record ShownPolicy(
             String name,
             String arn,
             String description,

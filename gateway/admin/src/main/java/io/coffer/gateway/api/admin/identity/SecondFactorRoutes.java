@@ -65,7 +65,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
             @Meaning("Empty without a device.") String enabled,
             int recoveryCodesLeft) {}
 
-    record PendingDevice(
+    public record PendingDevice(
             String serial,
             @Meaning("In Base32.") String seed,
 
@@ -75,7 +75,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
             @Meaning("The address as a QR code: a PNG file in Base64.")
             String qrCode) {}
 
-    record EnabledDevice(
+    public record EnabledDevice(
             List<String> recoveryCodes,
 
             @Meaning("A session that has passed, if the device's owner has signed the call with a permanent key.")
@@ -84,7 +84,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
 
     public record PassedSession(String accessKey, String secretKey, String sessionToken, String expires) {}
 
-    record RecoveryCodes(List<String> recoveryCodes) {}
+    public record RecoveryCodes(List<String> recoveryCodes) {}
 
     /** Whether a route is closed to an operator who lacks the required factor. */
     public static boolean isNeededFor(Route route) {

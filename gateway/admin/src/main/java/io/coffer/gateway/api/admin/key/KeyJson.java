@@ -21,7 +21,7 @@ public final class KeyJson {
     private KeyJson() {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record CreatedKey(
+    public record CreatedKey(
             String accessKey,
             @Meaning("It is never shown again.") String secretKey,
 

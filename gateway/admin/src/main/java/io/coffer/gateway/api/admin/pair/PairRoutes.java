@@ -35,7 +35,7 @@ public final class PairRoutes {
     private final Pairs pairs;
     private final Remotes remotes;
 
-    enum PairState {
+    public enum PairState {
         UNPAIRED,
         UNREACHABLE,
         FAILING,
@@ -43,12 +43,12 @@ public final class PairRoutes {
         CURRENT
     }
 
-    enum PairSide {
+    public enum PairSide {
         THIS,
         OTHER
     }
 
-    record PairStatus(
+    public record PairStatus(
             @Meaning("CURRENT if neither site has anything to send, and FAILING if something is refused.")
             PairState state,
 
@@ -64,7 +64,7 @@ public final class PairRoutes {
             @Meaning("Up to 100 items and 100 buckets of each site.")
             List<PairProblem> problems) {}
 
-    record PairDirection(
+    public record PairDirection(
             PairSide from,
 
             @Meaning("Identities and buckets whose changes are not yet sent.")
@@ -81,16 +81,16 @@ public final class PairRoutes {
             @Meaning("Since when something has been waiting.")
             String oldest) {}
 
-    record PairProblem(PairSide from, String item, String reason) {}
+    public record PairProblem(PairSide from, String item, String reason) {}
 
-    record PairDifference(String item, String difference) {}
+    public record PairDifference(String item, String difference) {}
 
-    record PairComparison(
+    public record PairComparison(
             int items,
             int different,
             @Meaning("The first 1000.") List<PairDifference> differences) {}
 
-    record StoppedPair(
+    public record StoppedPair(
             @Meaning("Why the other site was not told; empty if it was.")
             String error) {}
 

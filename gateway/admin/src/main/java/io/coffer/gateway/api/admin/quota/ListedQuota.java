@@ -6,7 +6,7 @@ import io.coffer.gateway.store.metadata.QuotaUse;
 import org.jspecify.annotations.Nullable;
 
 /** A quota with its use. */
-record ListedQuota(
+public record ListedQuota(
         @Meaning("tenant, account or bucket.") String kind,
         String name,
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A holder's rate limits with their use. */
-record ListedRateLimit(
+public record ListedRateLimit(
         @Meaning("tenant, account, user or bucket.") String kind,
         @Meaning("For a user, account/user.") String name,
 

@@ -50,7 +50,7 @@ public final class WindowRoutes {
     private final PurgeRoute purges;
     private final List<Route> all;
 
-    record ShownWindow(
+    public record ShownWindow(
             String bucket,
             @Meaning("0 without a window.") long lengthSeconds,
             @Meaning("The longest window that can be set.") long longestSeconds,

@@ -43,7 +43,7 @@ public final class AdoptionRoutes {
     private final Adoptions adoptions;
     private final NamedBuckets buckets;
 
-    record ListedAdoption(
+    public record ListedAdoption(
             String bucket,
             String source,
 

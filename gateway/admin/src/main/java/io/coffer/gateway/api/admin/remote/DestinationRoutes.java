@@ -33,7 +33,7 @@ public final class DestinationRoutes {
     private final DestinationOwners owners;
     private final AdminScopeCheck reach;
 
-    record ListedRemoteBucket(
+    public record ListedRemoteBucket(
             String remote,
             String bucket,
 

@@ -102,7 +102,7 @@ public final class ReplicationRoutes {
         }
     }
 
-    record ComparedPage(
+    public record ComparedPage(
             @Meaning("The versions that are equal on both sides.")
             long equal,
 
@@ -114,7 +114,7 @@ public final class ReplicationRoutes {
             @Meaning("The position of the next page; empty after the last.")
             String next) {}
 
-    record ComparedVersion(
+    public record ComparedVersion(
             @Meaning(
                     "different, waiting, only-at-destination, or archived if its bytes lie in a remote archive and were not compared.")
             String finding,

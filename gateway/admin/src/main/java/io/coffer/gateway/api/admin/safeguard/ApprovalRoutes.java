@@ -39,7 +39,7 @@ public final class ApprovalRoutes {
     private final Safeguards safeguards;
 
     /** A request for the approval of one call. */
-    record ListedApproval(
+    public record ListedApproval(
             String id,
             Approval.State state,
             Act act,

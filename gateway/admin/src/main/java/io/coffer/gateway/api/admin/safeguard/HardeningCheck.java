@@ -5,7 +5,7 @@ import io.coffer.gateway.feature.hardening.Check;
 import java.util.List;
 
 /** A {@link Check} in the admin API. */
-record HardeningCheck(
+public record HardeningCheck(
         @Meaning(
                 "alarms, audit-log, recovery-key, backups, recovery-windows, new-buckets, backup-targets, target-bounds, longest-retention, tls, operator-keys, key-rights, second-factor, factor-policies, approvals, rescue-key, trusted-networks or pair.")
         String id,

@@ -32,7 +32,7 @@ public final class SafeguardRoutes {
     private final Safeguards safeguards;
 
     /** The safeguards of the cluster. */
-    record SafeguardSettings(
+    public record SafeguardSettings(
             boolean alarms,
             boolean secondFactor,
             boolean approvals,

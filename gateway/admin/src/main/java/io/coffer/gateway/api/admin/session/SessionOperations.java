@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Begins and describes the sessions of browsers. Thread-safe. */
-final class SessionOperations {
+public final class SessionOperations {
     private final AdminParts parts;
     private final ClientAddresses addresses;
     private final BrowserSessions sessions;
@@ -47,7 +47,7 @@ final class SessionOperations {
         this.routes = routes;
     }
 
-    record BrowserSession(
+    public record BrowserSession(
             Sender sender,
             @Meaning("Empty for a signed request.") String expires,
 
@@ -80,7 +80,7 @@ final class SessionOperations {
             @Meaning("That of the caller's tenant, or else the cluster's.")
             Branding branding) {}
 
-    record OwnSecondFactor(
+    public record OwnSecondFactor(
             @Meaning("Whether the caller can only read unless it has passed.")
             boolean required,
 
@@ -88,7 +88,7 @@ final class SessionOperations {
             boolean passed) {}
 
     /** Whether the caller has a password that it can change. */
-    enum OwnPassword {
+    public enum OwnPassword {
         SET,
         /** An account's root can give itself one. */
         UNSET,

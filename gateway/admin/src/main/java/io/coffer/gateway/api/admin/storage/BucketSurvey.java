@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the buckets of one page of a list, and reads each of their quotas once. Used by the request's thread. */
-final class BucketSurvey {
+public final class BucketSurvey {
     private final AdminParts parts;
     private final DeliveryAccess delivery;
     private final KeyStore keys;
     private final Map<Long, Optional<List<QuotaUse>>> quotas = new HashMap<>();
 
-    record BucketStatus(
+    public record BucketStatus(
             @Meaning(
                     "Whether its policy, ACL or delivery opens it to the public despite all blocks. ACLs of single objects are not examined.")
             @Nullable

@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Changes the protection policies of buckets, and shows the progress of their conversions. Thread-safe. */
-final class ConversionRoutes {
+public final class ConversionRoutes {
     private final MetadataService metadata;
     private final BucketService buckets;
     private final NamedBuckets named;
@@ -48,7 +48,7 @@ final class ConversionRoutes {
         this.switches = parts.switches();
     }
 
-    record ListedConversion(
+    public record ListedConversion(
             String bucket,
             String policy,
 

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The key store in the admin interface. No key leaves it. Thread-safe. */
-final class MasterKeyOperations {
+public final class MasterKeyOperations {
     private static final int ID_LENGTH = 36;
 
     /** Users of a key: whoever may read or write the objects, signed or not. */
@@ -51,7 +51,7 @@ final class MasterKeyOperations {
     }
 
     /** A key, without what it is. */
-    record ListedMasterKey(
+    public record ListedMasterKey(
             String keyId,
             String arn,
             String alias,
@@ -104,7 +104,7 @@ final class MasterKeyOperations {
     }
 
     /** How far it is that data keys are wrapped anew; of the pass that runs over each group, or was its last. */
-    record Rewrap(
+    public record Rewrap(
             String keyId,
             int toVersion,
             @Meaning("running, done or stopped.") String state,

@@ -31,7 +31,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The plan of a protection policy in the admin interface. It changes nothing. Thread-safe. */
-final class PlanOperations {
+public final class PlanOperations {
     /** A model is not more exact than two digits. */
     private static final MathContext MODEL_DIGITS = new MathContext(2);
 
@@ -48,7 +48,7 @@ final class PlanOperations {
 
     /** The members behind {@code lacks} are left out unless the cluster satisfies the policy. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Plan(
+    public record Plan(
             String large,
             String small,
             String smallBelow,

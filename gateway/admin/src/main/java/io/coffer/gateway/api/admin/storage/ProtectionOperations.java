@@ -83,7 +83,7 @@ public final class ProtectionOperations {
             @Meaning("The drawbacks of its disk classes in this cluster; absent if there are none.") @Nullable
             String warning) {}
 
-    record Defaults(
+    public record Defaults(
             @Meaning("The policy of new buckets, unless their account has a default.")
             String policy,
 
@@ -92,7 +92,7 @@ public final class ProtectionOperations {
 
             List<AccountDefault> accounts) {}
 
-    record AccountDefault(String accountId, String name, String policy) {}
+    public record AccountDefault(String accountId, String name, String policy) {}
 
     ListedProtection create(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String name = name(request.required("name"), PolicyNames::ofNewPolicy);

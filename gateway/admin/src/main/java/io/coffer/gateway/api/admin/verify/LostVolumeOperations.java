@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The admin routes for volumes that are beyond repair. Thread-safe. */
-final class LostVolumeOperations {
+public final class LostVolumeOperations {
     private static final Logger LOG = LoggerFactory.getLogger(LostVolumeOperations.class);
 
     private final MetadataService metadata;
@@ -46,7 +46,7 @@ final class LostVolumeOperations {
         this.volumes = verifier.lostVolumes();
     }
 
-    record LostVolume(
+    public record LostVolume(
             String volumeId,
             String scheme,
             @Meaning("Its disks that were declared lost.") List<String> lostDisks,
@@ -60,12 +60,12 @@ final class LostVolumeOperations {
             @Meaning("Objects that depend on disks which gave no answer.")
             long unknownObjects) {}
 
-    record LostObjects(
+    public record LostObjects(
             List<LostVersion> objects,
             @Meaning("Empty after the last page.") String next) {}
 
     /** A version or part. It is listed once for each lost volume in which it has bytes. */
-    record LostVersion(
+    public record LostVersion(
             String volumeId,
             LostObject.State state,
             String bucket,

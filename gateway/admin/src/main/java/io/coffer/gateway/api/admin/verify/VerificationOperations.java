@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The routes of the background verification. Thread-safe. */
-final class VerificationOperations {
+public final class VerificationOperations {
     private static final int DEFAULT_PARALLEL = 8;
     private static final int DEFAULT_DAYS = 30;
     private static final int MAX_DAYS = 365;
@@ -37,7 +37,7 @@ final class VerificationOperations {
         this.verifications = verifier.background();
     }
 
-    record VerificationStatus(
+    public record VerificationStatus(
             Verifications.State state,
             String bucket,
             String prefix,

@@ -27,7 +27,7 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 /** Verification in the admin interface: each call answers one page, and a token with which the next call goes on. Thread-safe. */
-final class VerifyOperations {
+public final class VerifyOperations {
     private static final int MAX_PREFIX_BYTES = 1024;
 
     private final Verifier verifier;
@@ -36,7 +36,7 @@ final class VerifyOperations {
         this.verifier = verifier;
     }
 
-    record VerifiedPage(
+    public record VerifiedPage(
             Map<String, Long> counts,
             List<ListedObject> objects,
             List<Report.DiskFinding> disks,
@@ -47,7 +47,7 @@ final class VerifyOperations {
             @Meaning("Empty after the last page.") String next) {}
 
     /** A version or part that is not whole. */
-    record ListedObject(
+    public record ListedObject(
             Verdict verdict,
             String bucket,
             String key,
@@ -162,7 +162,8 @@ final class VerifyOperations {
     }
 
     /** {@code READ_BYTES} becomes {@code readBytes}. */
-    private static String name(Report.Count count) {
+    /** The key of a count in an answer, such as {@code objectBytes}. */
+    public static String name(Report.Count count) {
         return Pattern.compile("_(.)")
                 .matcher(count.name().toLowerCase(Locale.ROOT))
                 .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
