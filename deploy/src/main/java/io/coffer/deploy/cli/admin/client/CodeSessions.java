@@ -42,8 +42,8 @@ public final class CodeSessions implements SessionSource {
 
     /** A call that reads a code and sends it. */
     @FunctionalInterface
-    public interface CodeCall {
-        JsonNode send() throws AdminFailure;
+    public interface CodeCall<T> {
+        T send() throws AdminFailure;
     }
 
     /** @param key the admin address with the caller's own key */
@@ -110,7 +110,7 @@ public final class CodeSessions implements SessionSource {
     }
 
     /** Lets a person correct a mistyped code. */
-    public JsonNode untilAccepted(CodeCall call) throws AdminFailure {
+    public <T> T untilAccepted(CodeCall<T> call) throws AdminFailure {
         for (int tries = 1; ; tries++) {
             try {
                 return call.send();
