@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.client.XmlDocuments;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes.ShownWindow;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.header.Revisions;
 import io.coffer.gateway.core.json.JsonReader;
@@ -17,7 +18,6 @@ import java.util.function.Function;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /** The items of one bucket. */
 final class BucketItems {
@@ -88,7 +88,7 @@ final class BucketItems {
 
     private Finding compare(Store store) throws IOException {
         store.requireS3();
-        if (!store.accountId(account).isEmpty() && !store.bucket(account, name).isMissingNode()) {
+        if (!store.accountId(account).isEmpty() && store.bucket(account, name).isPresent()) {
             return Finding.SAME;
         }
         if (store.mayExist("buckets/" + name + "/quota")) {
@@ -103,7 +103,7 @@ final class BucketItems {
 
     /** The admin API knows a bucket that is unique only in its tenant as TENANT:NAME. */
     private String path(Store store) throws IOException {
-        return "buckets/" + store.bucket(account, name).path("name").asString(name);
+        return "buckets/" + store.bucket(account, name).map(Store.Bucket::name).orElse(name);
     }
 
     private void addProtection(String policy) {
@@ -112,7 +112,7 @@ final class BucketItems {
                 return Finding.conflict("the store has no protection policy " + policy);
             }
             String present = store.exists(bucket)
-                    ? store.bucket(account, name).path("protection").asString("")
+                    ? store.bucket(account, name).map(Store.Bucket::protection).orElse("")
                     : policy;
             return present.equalsIgnoreCase(policy)
                     ? Finding.SAME
@@ -123,13 +123,14 @@ final class BucketItems {
         }));
     }
 
-    /** A shortening that waits counts as made. */
+    /** A pending shortening to the declared length counts as applied. */
     private void addWindow(Duration length) {
         String wanted = Durations.print(length);
         items.add(bucket.part("recovery window", wanted, store -> {
-            JsonNode window = store.exists(bucket) ? store.find(path(store) + "/window") : MissingNode.getInstance();
-            long next = window.path("nextLengthSeconds").asLong(-1);
-            boolean waits = length.toSeconds() < window.path("lengthSeconds").asLong(0);
+            Optional<ShownWindow> window =
+                    store.exists(bucket) ? store.find(ShownWindow.class, path(store) + "/window") : Optional.empty();
+            long next = window.map(ShownWindow::nextLengthSeconds).orElse(-1L);
+            boolean waits = length.toSeconds() < window.map(ShownWindow::lengthSeconds).orElse(0L);
             return next == length.toSeconds()
                     ? Finding.SAME
                     : Finding.set(
@@ -227,7 +228,7 @@ final class BucketItems {
         }));
     }
 
-    /** A bucket that this run creates gets documents that nobody has seen, so any of them may be replaced. */
+    /** The document to compare with. A bucket that this run creates has none yet, so its writes expect no revision. */
     private Stored stored(Store store, String subresource) throws IOException {
         return store.exists(bucket) ? read(store, subresource) : new Stored(subresource, Optional.empty(), "");
     }

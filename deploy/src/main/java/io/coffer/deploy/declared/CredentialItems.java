@@ -4,15 +4,17 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownUser;
+import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /** The items of the keys and passwords of one account. Only MinIO's admin protocol creates a key with a chosen id and secret. */
 final class CredentialItems {
@@ -52,7 +54,9 @@ final class CredentialItems {
                 "password",
                 "",
                 store -> store.exists(owner)
-                                && store.find(path).path("hasPassword").asBoolean(false)
+                                && store.find(ShownUser.class, path)
+                                        .filter(ShownUser::hasPassword)
+                                        .isPresent()
                         ? Finding.SAME
                         : Finding.create(() -> store.send("PUT", path + "/password", Map.of("password", password)))));
     }
@@ -84,9 +88,9 @@ final class CredentialItems {
         key.policy().ifPresent(_ -> fields.put("policy", NO_RIGHTS));
         Item item = items.add(Item.thing("key " + id, owner, store -> {
             // A caller that cannot see other accounts learns only at the creation that an id is taken.
-            JsonNode present = store.findVisible("keys/" + id);
-            if (!present.isMissingNode()) {
-                return compareOwner(store, present, user);
+            Optional<ListedKey> present = store.findVisible(ListedKey.class, "keys/" + id);
+            if (present.isPresent()) {
+                return compareOwner(store, present.get(), user);
             }
             store.requireS3();
             return user.isEmpty() && !store.actsAsRoot()
@@ -105,23 +109,24 @@ final class CredentialItems {
         key.policy()
                 .map(JsonReader::checkedTree)
                 .ifPresent(policy -> items.add(item.part("policy", policy.toString(), store -> {
-                    JsonNode present =
-                            store.exists(item) ? store.find("keys/" + id).path("policy") : MissingNode.getInstance();
-                    return present.equals(policy)
+                    Optional<JsonNode> present = store.exists(item)
+                            ? store.find(ListedKey.class, "keys/" + id).map(ListedKey::policy)
+                            : Optional.empty();
+                    return present.equals(Optional.of(policy))
                             ? Finding.SAME
                             : Finding.set(
-                                    present.isObject() ? present.toString() : "",
+                                    present.filter(JsonNode::isObject).map(JsonNode::toString).orElse(""),
                                     policy.toString(),
                                     () -> store.send("PATCH", "keys/" + id, Map.of("policy", policy)));
                 })));
     }
 
-    private Finding compareOwner(Store store, JsonNode key, String user) throws IOException {
-        if (key.path("description").asString("").equals(AccessKey.ROOT_KEY)) {
+    private Finding compareOwner(Store store, ListedKey key, String user) throws IOException {
+        if (key.description().equals(AccessKey.ROOT_KEY)) {
             return Finding.conflict("this is the key that the store is started with");
         }
-        return key.path("accountId").asString("-").equals(store.accountId(account))
-                        && key.path("user").asString("").equalsIgnoreCase(user)
+        return key.accountId().equals(store.accountId(account))
+                        && key.user().equalsIgnoreCase(user)
                 ? Finding.SAME
                 : Finding.conflict("the access key belongs to somebody else");
     }

@@ -2,19 +2,32 @@ package io.coffer.deploy.declared;
 
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.rights.BuiltInPolicies;
+import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
+import io.coffer.gateway.api.admin.account.TenantOperations.ListedTenant;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownGroup;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownPolicy;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownUser;
 import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The items of tenants and accounts, and of the policies, groups and users of one account. */
 final class IdentityItems {
     private final Items items;
     private final String account;
+
+    /** Reads the names of the groups or policies that a user or group has now. */
+    @FunctionalInterface
+    private interface Links {
+        List<String> in(Store store) throws IOException;
+    }
 
     IdentityItems(Items items, String account) {
         this.items = items;
@@ -26,7 +39,7 @@ final class IdentityItems {
         Item item = items.add(Item.thing(
                 "tenant " + tenant.name(),
                 List.of(),
-                store -> store.find(path).isMissingNode()
+                store -> store.find(ListedTenant.class, path).isEmpty()
                         ? Finding.create(
                                 () -> store.send("POST", "tenants", described(tenant.name(), tenant.description())))
                         : Finding.SAME));
@@ -49,8 +62,8 @@ final class IdentityItems {
         String tenant = account.tenant().orElse(store.ownTenant());
         String present = store.ownTenant();
         if (!account.name().equals(store.ownAccount())) {
-            JsonNode found = store.find("accounts/" + account.name());
-            if (found.isMissingNode()) {
+            Optional<ListedAccount> found = store.account(account.name());
+            if (found.isEmpty()) {
                 if (!tenant.isEmpty() && !tenantIsDeclared && !store.mayExist("tenants/" + tenant)) {
                     return Finding.conflict("neither the file nor the store has the tenant " + tenant);
                 }
@@ -59,7 +72,7 @@ final class IdentityItems {
                 account.tenant().ifPresent(name -> fields.put("tenant", name));
                 return Finding.create(() -> store.send("POST", "accounts", fields));
             }
-            present = found.path("tenant").asString("");
+            present = found.get().tenant();
         }
         return present.equals(tenant)
                 ? Finding.SAME
@@ -71,8 +84,10 @@ final class IdentityItems {
         declared.policies().forEach(this::addPolicy);
         for (Declaration.Group group : declared.groups()) {
             String path = path("groups", group.name());
-            Item item = addEntity("group", "groups", group.name(), described(group.name(), group.description()));
-            group.policies().forEach(policy -> attach(item, path, policy));
+            Map<String, Object> fields = described(group.name(), group.description());
+            Item item = addEntity("group", "groups", group.name(), fields, ShownGroup.class);
+            Links attached = links(ShownGroup.class, path, ShownGroup::policies);
+            group.policies().forEach(policy -> attach(item, path, attached, policy));
         }
         declared.users().forEach(this::addUser);
     }
@@ -82,14 +97,14 @@ final class IdentityItems {
         JsonNode document = JsonReader.checkedTree(policy.document());
         Map<String, Object> fields = described(policy.name(), policy.description());
         fields.put("document", document);
-        Item item = addEntity("policy", "policies", policy.name(), fields);
+        Item item = addEntity("policy", "policies", policy.name(), fields, ShownPolicy.class);
         items.add(item.part("document", document.toString(), store -> {
             if (!store.exists(item)) {
                 return Finding.SAME;
             }
-            JsonNode stored = store.find(path);
-            JsonNode present = stored.path("document");
-            String revision = stored.path("revision").asString("");
+            Optional<ShownPolicy> stored = store.find(ShownPolicy.class, path);
+            JsonNode present = stored.map(ShownPolicy::document).orElse(MissingNode.getInstance());
+            String revision = stored.map(ShownPolicy::revision).orElse("");
             return present.equals(document)
                     ? Finding.SAME
                     : Finding.set(
@@ -101,15 +116,20 @@ final class IdentityItems {
 
     private void addUser(Declaration.User user) {
         String path = path("users", user.name());
-        Item item = addEntity("user", "users", user.name(), described(user.name(), user.description()));
+        Map<String, Object> fields = described(user.name(), user.description());
+        Item item = addEntity("user", "users", user.name(), fields, ShownUser.class);
+        Links groups = links(ShownUser.class, path, ShownUser::groups);
         for (String group : user.groups()) {
-            link(item, path, "group", "groups", group, path("groups", group) + "/members/" + user.name());
+            link(item, groups, "group", "groups", group, path("groups", group) + "/members/" + user.name());
         }
-        user.policies().forEach(policy -> attach(item, path, policy));
+        Links attached = links(ShownUser.class, path, ShownUser::policies);
+        user.policies().forEach(policy -> attach(item, path, attached, policy));
         user.operator()
                 .ifPresent(role -> items.add(item.part("operator role", role.name(), store -> {
                     String present = store.exists(item)
-                            ? store.find(path).path("operator").asString("")
+                            ? store.find(ShownUser.class, path)
+                                    .map(found -> found.operator().name())
+                                    .orElse("")
                             : OperatorRole.NONE.name();
                     return present.equals(role.name())
                             ? Finding.SAME
@@ -121,37 +141,38 @@ final class IdentityItems {
         user.rateLimit().ifPresent(rates -> items.add(rates.item(item, _ -> path)));
     }
 
-    private Item addEntity(String kind, String collection, String name, Map<String, Object> fields) {
+    private <T extends Record> Item addEntity(
+            String kind, String collection, String name, Map<String, Object> fields, Class<T> type) {
         return items.add(Item.thing(
                 Items.entity(kind, account, name), items.declared(Items.account(account)), store -> {
-                    JsonNode found = store.find(path(collection, name));
-                    if (found.isMissingNode()) {
+                    Optional<T> found = store.find(type, path(collection, name));
+                    if (found.isEmpty()) {
                         String shown = fields.containsKey("document") ? String.valueOf(fields.get("document")) : "";
                         return Finding.set(
                                 "", shown, () -> store.send("POST", "accounts/" + account + "/" + collection, fields));
                     }
-                    return found.path("origin").asString("").isEmpty()
-                            ? Finding.SAME
-                            : Finding.conflict("the name belongs to a person of a directory or an identity provider");
+                    return found.get() instanceof ShownUser user && !user.origin().isEmpty()
+                            ? Finding.conflict("the name belongs to a person of a directory or an identity provider")
+                            : Finding.SAME;
                 }));
     }
 
-    private void attach(Item holder, String holderPath, String policy) {
-        link(holder, holderPath, "policy", "policies", policy, holderPath + "/policies/" + policy);
+    private static <T extends Record> Links links(Class<T> type, String holderPath, Function<T, List<String>> names) {
+        return store -> store.find(type, holderPath).map(names).orElse(List.of());
     }
 
-    /** @param collection the part of the other end's path, and also the holder's list of such links */
-    private void link(Item holder, String holderPath, String kind, String collection, String name, String linkPath) {
+    private void attach(Item holder, String holderPath, Links attached, String policy) {
+        link(holder, attached, "policy", "policies", policy, holderPath + "/policies/" + policy);
+    }
+
+    /** Adds the item that joins a user to a group, or a policy to a user or group. */
+    private void link(Item holder, Links present, String kind, String collection, String name, String linkPath) {
         List<Item> other = items.declared(Items.entity(kind, account, name));
         boolean known = !other.isEmpty()
                 || (kind.equals("policy") && BuiltInPolicies.named(name).isPresent());
         List<Item> needs = Stream.concat(Stream.of(holder), other.stream()).toList();
         items.add(Item.thing(kind + " " + name + " of " + holder.name(), needs, store -> {
-            if (store.exists(holder)
-                    && store.find(holderPath)
-                            .path(collection)
-                            .valueStream()
-                            .anyMatch(one -> one.asString("").equalsIgnoreCase(name))) {
+            if (store.exists(holder) && present.in(store).stream().anyMatch(name::equalsIgnoreCase)) {
                 return Finding.SAME;
             }
             return known || store.mayExist(path(collection, name))

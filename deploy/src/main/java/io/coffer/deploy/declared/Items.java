@@ -16,7 +16,7 @@ final class Items {
         return item;
     }
 
-    /** Those of these items that the file declares. It may also refer to things that only the store has. */
+    /** The declared items among these names. A file may also refer to things that exist only in the store. */
     List<Item> declared(String... names) {
         return Stream.of(names).filter(byName::containsKey).map(byName::get).toList();
     }

@@ -5,16 +5,19 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.coffer.common.unit.DataSize;
 import io.coffer.common.unit.LimitText;
 import io.coffer.common.unit.RateText;
+import io.coffer.gateway.api.admin.quota.ListedQuota;
+import io.coffer.gateway.api.admin.quota.ListedRateLimit;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
+import org.jspecify.annotations.Nullable;
 
 /** Declared quotas and rate limits. Only the limits that a file names are set, and the others are kept. */
 final class Limits {
@@ -43,17 +46,21 @@ final class Limits {
                     "quota",
                     owner,
                     holder,
-                    Map.of(
-                            "bytes",
-                            bytes,
-                            "objects",
-                            objects,
-                            "entries",
-                            entries,
-                            "buckets",
-                            buckets,
-                            "softPercent",
-                            softPercent));
+                    ListedQuota.class,
+                    List.of(
+                            new Field<>("bytes", bytes, ListedQuota::bytes),
+                            new Field<>("objects", objects, ListedQuota::objects),
+                            new Field<>("entries", entries, Quota::entriesOf),
+                            new Field<>("buckets", buckets, ListedQuota::buckets),
+                            new Field<>("softPercent", softPercent, Quota::softPercentOf)));
+        }
+
+        private static @Nullable Long entriesOf(ListedQuota quota) {
+            return quota.automaticEntries() ? Long.valueOf(LimitText.AUTOMATIC) : quota.entries();
+        }
+
+        private static long softPercentOf(ListedQuota quota) {
+            return quota.softPercent() == 0 ? LimitText.NONE : quota.softPercent();
         }
     }
 
@@ -74,12 +81,13 @@ final class Limits {
                     "rate-limit",
                     owner,
                     holder,
-                    Map.of(
-                            "reads", reads,
-                            "writes", writes,
-                            "lists", lists,
-                            "bytesIn", bytesIn,
-                            "bytesOut", bytesOut));
+                    ListedRateLimit.class,
+                    List.of(
+                            new Field<>("reads", reads, ListedRateLimit::reads),
+                            new Field<>("writes", writes, ListedRateLimit::writes),
+                            new Field<>("lists", lists, ListedRateLimit::lists),
+                            new Field<>("bytesIn", bytesIn, ListedRateLimit::bytesIn),
+                            new Field<>("bytesOut", bytesOut, ListedRateLimit::bytesOut)));
         }
     }
 
@@ -124,7 +132,15 @@ final class Limits {
         }
     }
 
-    /** The path of a bucket is known only once it exists. */
+    /**
+     * One limit of a quota or a rate limit.
+     *
+     * @param name its name in a request
+     * @param present its value in the store's answer; null if it is not set
+     */
+    private record Field<T>(String name, Optional<? extends Limit> declared, Function<T, @Nullable Long> present) {}
+
+    /** Finds the path of a holder of limits in the admin API. That of a bucket is known only once the bucket exists. */
     @FunctionalInterface
     interface Path {
         String in(Store store) throws IOException;
@@ -135,17 +151,20 @@ final class Limits {
         return rate;
     }
 
-    private static Item item(String resource, Item owner, Path holder, Map<String, Optional<? extends Limit>> limits) {
+    private static <T extends Record> Item item(
+            String resource, Item owner, Path holder, Class<T> type, List<Field<T>> fields) {
         Map<String, Long> wanted = new TreeMap<>();
-        limits.forEach((field, limit) -> limit.ifPresent(value -> wanted.put(field, value.amount())));
+        fields.forEach(field -> field.declared.ifPresent(value -> wanted.put(field.name, value.amount())));
         return owner.part(resource, wanted.toString(), store -> {
-            JsonNode present =
-                    store.exists(owner) ? store.find(holder.in(store) + "/" + resource) : MissingNode.getInstance();
+            Optional<T> present =
+                    store.exists(owner) ? store.find(type, holder.in(store) + "/" + resource) : Optional.empty();
+            Map<String, Long> amounts = new HashMap<>();
+            fields.forEach(field -> present.map(field.present).ifPresent(amount -> amounts.put(field.name, amount)));
             List<String> from = new ArrayList<>();
             List<String> to = new ArrayList<>();
             Map<String, Object> patch = new TreeMap<>();
             wanted.forEach((field, value) -> {
-                long now = amountOf(present, field);
+                long now = amounts.getOrDefault(field, LimitText.NONE);
                 if (now != value) {
                     from.add(text(field, now));
                     to.add(text(field, value));
@@ -159,7 +178,7 @@ final class Limits {
             return to.isEmpty()
                     ? Finding.SAME
                     : Finding.set(
-                            present.isMissingNode() ? "" : String.join(", ", from),
+                            present.isEmpty() ? "" : String.join(", ", from),
                             String.join(", ", to),
                             () -> store.send("PATCH", holder.in(store) + "/" + resource, patch));
         });
@@ -171,16 +190,6 @@ final class Limits {
                 ? SIZE.matcher(change)
                         .replaceAll(size -> DataSize.parse(size.group()).shortest())
                 : change;
-    }
-
-    private static long amountOf(JsonNode limits, String field) {
-        if (field.equals("entries") && limits.path("automaticEntries").asBoolean(false)) {
-            return LimitText.AUTOMATIC;
-        }
-        JsonNode amount = limits.path(field);
-        return !amount.isNumber() || field.equals("softPercent") && amount.asLong() == 0
-                ? LimitText.NONE
-                : amount.asLong();
     }
 
     private static String text(String field, long value) {

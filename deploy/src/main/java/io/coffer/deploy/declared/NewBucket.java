@@ -36,7 +36,7 @@ public final class NewBucket {
             throw new IOException("there is no account '" + account + "'");
         }
         // S3 may answer the repeated creation of a bucket with success.
-        if (!store.bucket(account, name).isMissingNode()) {
+        if (store.bucket(account, name).isPresent()) {
             throw new IOException("the bucket '" + name + "' exists already");
         }
         StoreClient s3 = store.s3(account);
@@ -55,6 +55,6 @@ public final class NewBucket {
                         "the bucket '" + name + "' was created, but without versioning. " + enabled.reason());
             }
         }
-        return store.bucket(account, name).path("name").asString(name);
+        return store.bucket(account, name).map(Store.Bucket::name).orElse(name);
     }
 }

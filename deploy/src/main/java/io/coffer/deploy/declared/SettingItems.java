@@ -5,15 +5,17 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.coffer.common.config.ValueOrList;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.config.StorableKeys;
+import io.coffer.gateway.feature.config.ClusterSettings.SettingsOutcome;
 import io.coffer.gateway.feature.config.SettingKey;
+import io.coffer.gateway.feature.config.SettingsChange.ChangedSetting;
 import io.coffer.gateway.feature.config.SettingsException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -58,11 +60,11 @@ record SettingItems(Secrets secrets, boolean atStart) {
         if (REFUSALS.contains(answer.status())) {
             return atStart ? Finding.skip(answer.message()) : Finding.conflict(answer.message());
         }
-        JsonNode changes = store.json(Store.require(answer)).path("changes");
+        List<ChangedSetting> changes = store.read(SettingsOutcome.class, answer).changes();
         if (changes.isEmpty()) {
             return Finding.SAME;
         }
-        return Finding.set(describe(changes, "from"), describe(changes, "to"), () -> {
+        return Finding.set(describe(changes, ChangedSetting::from), describe(changes, ChangedSetting::to), () -> {
             StoreClient.Answer result = store.post("config", change);
             // A conflict with another gateway that starts is resolved by a further comparison.
             if (atStart && REFUSALS.contains(result.status()) && !result.code().equals("Conflict")) {
@@ -72,12 +74,10 @@ record SettingItems(Secrets secrets, boolean atStart) {
         });
     }
 
-    private static String describe(JsonNode changes, String side) {
-        return changes.valueStream()
-                .filter(one -> !one.path(side).asString("").isEmpty())
-                .map(one -> one.path("key").asString("").replaceFirst(".*\\.", "")
-                        + '='
-                        + one.path(side).asString(""))
+    private static String describe(List<ChangedSetting> changes, Function<ChangedSetting, String> side) {
+        return changes.stream()
+                .filter(one -> !side.apply(one).isEmpty())
+                .map(one -> one.key().replaceFirst(".*\\.", "") + '=' + side.apply(one))
                 .collect(Collectors.joining(", "));
     }
 }

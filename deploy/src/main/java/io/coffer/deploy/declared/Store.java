@@ -2,7 +2,15 @@ package io.coffer.deploy.declared;
 
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.unit.Durations;
+import io.coffer.deploy.client.Answers;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
+import io.coffer.gateway.api.admin.key.KeyJson.CreatedKey;
+import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
+import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.api.admin.session.SessionOperations.BrowserSession;
+import io.coffer.gateway.api.admin.storage.BucketJson.ListedBucket;
+import io.coffer.gateway.api.admin.storage.OwnBuckets.OwnBucket;
 import io.coffer.gateway.core.error.RequestError;
 import java.io.IOException;
 import java.net.URI;
@@ -15,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * The store that a file is applied to. An operator's role gives no rights in S3, so an operator works in an account with a key that is made for this
@@ -24,7 +31,7 @@ import tools.jackson.databind.node.MissingNode;
 public final class Store implements AutoCloseable {
     private static final String KEY_DESCRIPTION = "Made for one run that applies declared state";
 
-    /** The life of a key. A younger one may belong to a run that is under way. */
+    /** The lifetime of a run's key. A younger key may belong to a run that is still under way. */
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     private static final int FORBIDDEN = 403;
@@ -33,12 +40,18 @@ public final class Store implements AutoCloseable {
     private final StoreClient.Target target;
     private final Optional<URI> s3;
     private final StoreClient admin;
-    private final JsonNode caller;
+    private final Sender caller;
     private final Map<String, StoreClient> byAccount = new HashMap<>();
     private final List<String> madeKeys = new ArrayList<>();
 
     /** The findings of the comparison, by the names of their items. */
     private final Map<String, Finding> findings = new HashMap<>();
+
+    /** @param name the name in the admin API, which may begin with that of the tenant */
+    record Bucket(String name, String protection) {}
+
+    /** A page of a list, before its items are read as records. */
+    private record RawPage(List<JsonNode> items, String next) {}
 
     /**
      * @param target the admin address and the caller's key
@@ -49,7 +62,7 @@ public final class Store implements AutoCloseable {
         this.s3 = s3;
         this.admin = new StoreClient(target);
         try {
-            this.caller = admin.json(require(admin.whoAmI()));
+            this.caller = read(Sender.class, admin.whoAmI());
         } catch (IOException e) {
             admin.close();
             throw e;
@@ -57,11 +70,11 @@ public final class Store implements AutoCloseable {
     }
 
     public String ownAccount() {
-        return caller.path("account").asString("");
+        return caller.account();
     }
 
     String ownTenant() {
-        return caller.path("tenant").asString("");
+        return caller.tenant();
     }
 
     /** Compares an item with the store, once. */
@@ -79,24 +92,28 @@ public final class Store implements AutoCloseable {
         return compare(thing).action() == Plan.Action.NONE;
     }
 
-    /** The document at a path of the admin API; a missing node if there is none. */
-    JsonNode find(String path) throws IOException {
+    /** The document at a path of the admin API, if there is one. */
+    <T extends Record> Optional<T> find(Class<T> type, String path) throws IOException {
         StoreClient.Answer answer = get(path);
         return answer.status() == NOT_FOUND || require(answer).body().length == 0
-                ? MissingNode.getInstance()
-                : admin.json(answer);
+                ? Optional.empty()
+                : Optional.of(read(type, answer));
     }
 
-    /** The same, but a missing node also if the caller must not see it. */
-    JsonNode findVisible(String path) throws IOException {
-        return get(path).status() == FORBIDDEN ? MissingNode.getInstance() : find(path);
+    /** Like {@link #find}, but also empty if the caller must not see the document. */
+    <T extends Record> Optional<T> findVisible(Class<T> type, String path) throws IOException {
+        return get(path).status() == FORBIDDEN ? Optional.empty() : find(type, path);
     }
 
     /** Empty if there is no such account. */
     String accountId(String name) throws IOException {
-        return (name.equals(ownAccount()) ? caller : find("accounts/" + name))
-                .path("accountId")
-                .asString("");
+        return name.equals(ownAccount())
+                ? caller.accountId()
+                : account(name).map(ListedAccount::accountId).orElse("");
+    }
+
+    Optional<ListedAccount> account(String name) throws IOException {
+        return find(ListedAccount.class, "accounts/" + name);
     }
 
     /** Whether something may be at the path, even if the caller must not see it. */
@@ -123,46 +140,58 @@ public final class Store implements AutoCloseable {
         return admin.api("POST", path, Map.of(), document);
     }
 
-    JsonNode json(StoreClient.Answer answer) throws IOException {
-        return admin.json(answer);
+    /** Reads a successful answer as the record of its route, and throws for any other. */
+    <T extends Record> T read(Class<T> type, StoreClient.Answer answer) throws IOException {
+        return read(type, admin.json(require(answer)));
     }
 
-    /** The bucket of this name that the account owns, as the admin API lists it; a missing node if there is none. */
-    JsonNode bucket(String account, String name) throws IOException {
-        if (account.equals(ownAccount()) && !isOperator()) {
-            return named(list("own-buckets", Map.of("contains", name)), name);
+    private static <T extends Record> T read(Class<T> type, JsonNode document) throws IOException {
+        try {
+            return Answers.read(type, document);
+        } catch (Answers.Unreadable e) {
+            throw new IOException(e.getMessage(), e);
         }
-        JsonNode found = named(list("buckets", Map.of("account", account, "prefix", name)), name);
+    }
+
+    /** The bucket of this name that the account owns, unless it is being deleted. */
+    Optional<Bucket> bucket(String account, String name) throws IOException {
+        if (account.equals(ownAccount()) && !isOperator()) {
+            return list(OwnBucket.class, "own-buckets", Map.of("contains", name)).stream()
+                    .filter(bucket -> !bucket.deleting() && isNamed(bucket.name(), name))
+                    .findFirst()
+                    .map(bucket -> new Bucket(bucket.name(), bucket.protection()));
+        }
+        Optional<Bucket> found = listedBucket(name, Map.of("account", account, "prefix", name));
         // The listed name may begin with that of the tenant.
-        return found.isMissingNode()
-                        && !find("accounts/" + account)
-                                .path("tenant")
-                                .asString("")
-                                .isEmpty()
-                ? named(list("buckets", Map.of("account", account)), name)
+        return found.isEmpty()
+                        && account(account).filter(owner -> !owner.tenant().isEmpty()).isPresent()
+                ? listedBucket(name, Map.of("account", account))
                 : found;
     }
 
-    private static JsonNode named(List<JsonNode> buckets, String name) {
-        return buckets.stream()
-                .filter(bucket -> bucket.path("state").asString("ACTIVE").equals("ACTIVE")
-                        && !bucket.path("deleting").asBoolean(false))
-                .filter(bucket ->
-                        bucket.path("name").asString("").replaceFirst(".*:", "").equals(name))
+    private Optional<Bucket> listedBucket(String name, Map<String, String> parameters) throws IOException {
+        return list(ListedBucket.class, "buckets", parameters).stream()
+                .filter(bucket -> bucket.state().equals("ACTIVE") && isNamed(bucket.name(), name))
                 .findFirst()
-                .orElse(MissingNode.getInstance());
+                .map(bucket -> new Bucket(bucket.name(), bucket.protection()));
     }
 
-    private List<JsonNode> list(String path, Map<String, String> parameters) throws IOException {
-        List<JsonNode> items = new ArrayList<>();
+    private static boolean isNamed(String listedName, String name) {
+        return listedName.replaceFirst(".*:", "").equals(name);
+    }
+
+    private <T extends Record> List<T> list(Class<T> type, String path, Map<String, String> parameters)
+            throws IOException {
+        List<T> items = new ArrayList<>();
         Map<String, String> query = new HashMap<>(parameters);
-        String after;
+        RawPage page;
         do {
-            JsonNode page = admin.json(require(admin.api("GET", path, query, Map.of())));
-            page.path("items").forEach(items::add);
-            after = page.path("next").asString("");
-            query.put("after", after);
-        } while (!after.isEmpty());
+            page = read(RawPage.class, admin.api("GET", path, query, Map.of()));
+            for (JsonNode item : page.items()) {
+                items.add(read(type, item));
+            }
+            query.put("after", page.next());
+        } while (!page.next().isEmpty());
         return items;
     }
 
@@ -174,19 +203,21 @@ public final class Store implements AutoCloseable {
     }
 
     private boolean isOperator() {
-        return !caller.path("operator").asString("").equals(OperatorRole.NONE.name());
+        return caller.operator() != OperatorRole.NONE;
     }
 
     /** Whether {@link #s3} signs as the account itself, rather than as one of its users. */
     boolean actsAsRoot() {
-        return isOperator() || caller.path("user").asString("").isEmpty();
+        return isOperator() || caller.user().isEmpty();
     }
 
-    /** Lets a comparison fail if its change would need the S3 address, and that is unknown. */
+    /** Returns the S3 address, or throws if it is unknown. Comparisons call this so that a run fails before it changes anything. */
     URI requireS3() throws IOException {
         if (s3.isEmpty()) {
-            // It is only offered, because behind a tunnel or a proxy that address may lead to another store.
-            String own = findVisible("session").path("s3Address").asString("");
+            // The store's own address is only suggested, because behind a tunnel or a proxy it may lead elsewhere.
+            String own = findVisible(BrowserSession.class, "session")
+                    .map(BrowserSession::s3Address)
+                    .orElse("");
             throw new IOException(
                     "give the store's S3 address with --s3" + (own.isEmpty() ? "" : "; the store itself names " + own));
         }
@@ -213,7 +244,9 @@ public final class Store implements AutoCloseable {
             return;
         }
         if (account.equals(ownAccount())
-                && findVisible("session").at("/secondFactor/required").asBoolean(false)) {
+                && findVisible(BrowserSession.class, "session")
+                        .filter(session -> session.secondFactor().required())
+                        .isPresent()) {
             throw new IOException(
                     "while the second factor is required, only the root applies keys of its own account: run this with a key of the root, or use 'coffer admin key create'");
         }
@@ -227,26 +260,24 @@ public final class Store implements AutoCloseable {
 
     private boolean usesOwnKey(String account) {
         return account.equals(ownAccount())
-                && (!isOperator() || caller.path("user").asString("").isEmpty());
+                && (!isOperator() || caller.user().isEmpty());
     }
 
     /** @param life empty for a key that does not expire */
     private StoreClient.Target withNewKey(StoreClient.Target address, String account, String life) throws IOException {
-        for (JsonNode key : list("keys", Map.of("account", account))) {
-            if (key.path("description").asString("").equals(KEY_DESCRIPTION)
-                    && Instant.parse(key.path("created").asString(""))
+        for (ListedKey key : list(ListedKey.class, "keys", Map.of("account", account))) {
+            if (key.description().equals(KEY_DESCRIPTION)
+                    && Instant.parse(key.created())
                             .plus(ABANDONED_AFTER)
                             .isBefore(target.clock().instant())) {
-                madeKeys.add(key.path("accessKey").asString(""));
+                madeKeys.add(key.accessKey());
             }
         }
-        JsonNode key = admin.json(require(admin.api(
-                "POST",
-                "keys",
-                Map.of(),
-                Map.of("account", account, "description", KEY_DESCRIPTION, "expires", life))));
-        madeKeys.add(key.path("accessKey").asString(""));
-        return address.withKey(madeKeys.getLast(), key.path("secretKey").asString(""));
+        CreatedKey key = read(
+                CreatedKey.class,
+                post("keys", Map.of("account", account, "description", KEY_DESCRIPTION, "expires", life)));
+        madeKeys.add(key.accessKey());
+        return address.withKey(key.accessKey(), key.secretKey());
     }
 
     static StoreClient.Answer require(StoreClient.Answer answer) throws IOException {

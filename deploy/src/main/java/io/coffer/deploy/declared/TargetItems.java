@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.coffer.common.unit.Durations;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.api.admin.event.TargetOperations.ComparedEventTarget;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import io.coffer.gateway.feature.event.sender.TargetDefinition;
 import io.coffer.gateway.feature.event.sender.TargetKind;
@@ -27,7 +28,7 @@ record TargetItems(Items items, Secrets secrets, boolean atStart) {
         String name = "event target " + target.name();
         TargetDefinition definition = definition(target);
         try {
-            // A secret that the store made would never be shown.
+            // The store could generate the secret, but nobody would then see it.
             checkArgument(
                     definition.check(target.name()) != TargetKind.WEBHOOK
                             || !definition.secrets().signingSecret().isEmpty(),
@@ -67,7 +68,7 @@ record TargetItems(Items items, Secrets secrets, boolean atStart) {
         return secrets.read(Optional.empty(), Optional.empty(), file).orElse("");
     }
 
-    /** Sorted, because the hash of their text is stored. */
+    /** The members of the request. They are sorted, because the hash of their text is stored. */
     private static Map<String, Object> fields(TargetDefinition definition) {
         TargetSecrets given = definition.secrets();
         return new TreeMap<>(Map.ofEntries(
@@ -102,11 +103,7 @@ record TargetItems(Items items, Secrets secrets, boolean atStart) {
         }
         List<String> differing = hasNewAccount
                 ? List.of("accounts")
-                : store.json(Store.require(answer))
-                        .path("fields")
-                        .valueStream()
-                        .map(field -> field.asString(""))
-                        .toList();
+                : store.read(ComparedEventTarget.class, answer).fields();
         String named = differing.stream()
                 .map(field -> field.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(", "));

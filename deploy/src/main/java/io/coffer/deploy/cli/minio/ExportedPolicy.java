@@ -90,7 +90,7 @@ final class ExportedPolicy {
         MinioDialect.extendInPlace(document);
         for (MinioStatement statement : MinioStatement.allOf(document)) {
             statement.json().put("Principal", "*");
-            // An operator that MinIO lacks, so that no condition of the writer is overwritten.
+            // MinIO lacks this operator, so no condition of the exported policy is overwritten.
             statement
                     .json()
                     .withObjectProperty("Condition")
@@ -112,13 +112,13 @@ final class ExportedPolicy {
         return MinioStatement.allOf(document).isEmpty();
     }
 
-    /** Notes in the report why it cannot be taken, if that is so. */
+    /** Whether the policy cannot be imported. If so, the reason is added to the report. */
     boolean isRefused(ImportReport report, String kind, String name) {
         obstacle.ifPresent(reason -> report.left(kind, name, reason));
         return obstacle.isPresent();
     }
 
-    /** Notes in the report how it differs here, if it does. */
+    /** Adds the differences from the exported policy to the report. */
     void describe(ImportReport report, String kind, String name) {
         if (!remarks.isEmpty()) {
             report.changed(kind, name, String.join(" ", remarks));
@@ -151,7 +151,7 @@ final class ExportedPolicy {
         }
     }
 
-    /** Removes the permissions that would only begin to work here. */
+    /** Removes the permissions that had no effect at MinIO, but would have one here. */
     private void narrow() {
         for (MinioStatement statement : MinioStatement.allOf(document)) {
             if (!statement.allows()) {

@@ -68,7 +68,7 @@ final class IdentityImport {
 
     private void createUser(String name, JsonNode user) throws IOException {
         Map<String, String> query = Map.of("accessKey", name);
-        // A user that an earlier run has finished goes on working meanwhile.
+        // A user from an earlier import keeps its status, so that it can go on working.
         StoreClient.Answer existing = store.admin("GET", "user-info", query);
         String status = existing.isOk() ? store.json(existing).path("status").asString(DISABLED) : DISABLED;
         Map<String, String> body = Map.of("secretKey", user.path("secretKey").asString(""), "status", status);

@@ -25,12 +25,12 @@ final class KeyImport {
     private final String minioRoot;
     private final ImportReport report;
 
-    /** The keys of the owner that was asked about last. */
+    /** A cache of the keys of {@link #listedOwner}. */
     private Set<String> listedKeys = Set.of();
 
     private @Nullable String listedOwner;
 
-    /** @param users those that were taken */
+    /** @param users the users that were imported */
     KeyImport(StoreClient store, Set<String> users, String minioRoot, ImportReport report) {
         this.store = store;
         this.users = users;

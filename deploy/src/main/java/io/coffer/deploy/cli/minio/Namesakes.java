@@ -4,6 +4,14 @@ import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedPolicy;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUser;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUserGroup;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownGroup;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownPolicy;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownUser;
+import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
 import io.coffer.gateway.core.policy.MinioDialect;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -21,7 +30,7 @@ import tools.jackson.databind.node.MissingNode;
 
 /**
  * Finds the users, groups and policies of an account that have the name of an exported one, but do not stem from an earlier import of it.
- * An import would merge the two, and each side would gain the rights of the other. It changes nothing.
+ * An import would merge the two, and each side would gain the rights of the other. The search changes nothing.
  */
 public final class Namesakes {
     private final AdminClient client;
@@ -45,7 +54,7 @@ public final class Namesakes {
             List<MinioExport> exports, AdminClient client, StoreClient.Target admin, String account)
             throws AdminFailure {
         Namesakes search = new Namesakes(
-                client, admin, client.get("accounts", account).path("accountId").asString());
+                client, admin, client.get(ListedAccount.class, "accounts", account).accountId());
         for (MinioExport export : exports) {
             search.compare(export);
         }
@@ -62,21 +71,25 @@ public final class Namesakes {
             }
         });
         Set<String> importedGroups = new HashSet<>();
-        for (Map.Entry<String, JsonNode> entry : existing("users", users).entrySet()) {
+        for (Map.Entry<String, JsonNode> entry : 
+                existing("users", ListedUser.class, ListedUser::name, users).entrySet()) {
             String name = entry.getKey();
-            JsonNode user = client.get("accounts", account, "users", name);
+            ShownUser user = client.get(ShownUser.class, "accounts", account, "users", name);
             if (isImported(user, entry.getValue().path("secretKey").asString(""), exported)) {
-                texts(user.path("groups")).stream()
+                user.groups().stream()
                         .filter(exported.groupsOf(name)::contains)
                         .forEach(importedGroups::add);
             } else {
                 found.add("the user " + name);
             }
         }
-        for (String name : existing("groups", exported.groups).keySet()) {
-            JsonNode group = client.get("accounts", account, "groups", name);
+        for (String name : existing("groups", ListedUserGroup.class, ListedUserGroup::name, exported.groups)
+                .keySet()) {
+            ShownGroup group = client.get(ShownGroup.class, "accounts", account, "groups", name);
             if (!importedGroups.contains(name)
-                    && (group.path("members").asLong() > 0 || !hasOnly(group, exported.policiesOf("group", name)))) {
+                    && (group.members() > 0
+                            || !group.inlinePolicies().isEmpty()
+                            || !exported.policiesOf("group", name).containsAll(group.policies()))) {
                 found.add("the group " + name);
             }
         }
@@ -84,45 +97,49 @@ public final class Namesakes {
         Map<String, JsonNode> documents = new HashMap<>();
         policies.forEach((name, document) -> documents.put(PolicyImport.nameIfChanged(name), document));
         for (Map.Entry<String, JsonNode> policy :
-                existing("policies", documents).entrySet()) {
-            if (isOfOthers(client.get("accounts", account, "policies", policy.getKey()), policy.getValue(), exported)) {
+                existing("policies", ListedPolicy.class, ListedPolicy::name, documents).entrySet()) {
+            ShownPolicy present = client.get(ShownPolicy.class, "accounts", account, "policies", policy.getKey());
+            if (isOfOthers(present, policy.getValue(), exported)) {
                 found.add("the policy " + policy.getKey());
             }
         }
     }
 
-    /** Those of the exported entries whose names the account has. */
-    private Map<String, JsonNode> existing(String kind, Map<String, JsonNode> entries) throws AdminFailure {
+    /** The exported entries whose names are in use in the account. */
+    private <T extends Record> Map<String, JsonNode> existing(
+            String kind, Class<T> type, Function<T, String> name, Map<String, JsonNode> entries) throws AdminFailure {
         Map<String, JsonNode> both = new TreeMap<>(entries);
         if (!both.isEmpty()) {
             both.keySet()
-                    .retainAll(client.list(Map.of(), "accounts", account, kind)
-                            .valueStream()
-                            .map(item -> item.path("name").asString())
+                    .retainAll(client.list(type, Map.of(), "accounts", account, kind).stream()
+                            .map(name)
                             .collect(Collectors.toSet()));
         }
         return both;
     }
 
-    /** The secret proves it. That of a disabled user cannot be tried, so such a user must have nothing that the export lacks. */
-    private boolean isImported(JsonNode user, String secret, Side exported) throws AdminFailure {
-        String name = user.path("name").asString();
+    /**
+     * Whether an earlier import has created the user, which the exported secret proves. The secret of a disabled user cannot be tried, so such a
+     * user must have nothing that the export lacks.
+     */
+    private boolean isImported(ShownUser user, String secret, Side exported) throws AdminFailure {
+        String name = user.name();
         if (!hasKeyOfItsName(name)) {
             return false;
         }
-        if (user.path("enabled").asBoolean()) {
+        if (user.enabled()) {
             return signs(name, secret);
         }
-        return hasOnly(user, exported.policiesOf("user", name))
-                && exported.groupsOf(name).containsAll(texts(user.path("groups")))
-                && user.path("operator").asString().equals(OperatorRole.NONE.name())
-                && !user.path("hasPassword").asBoolean();
+        return user.inlinePolicies().isEmpty()
+                && exported.policiesOf("user", name).containsAll(user.policies())
+                && exported.groupsOf(name).containsAll(user.groups())
+                && user.operator() == OperatorRole.NONE
+                && !user.hasPassword();
     }
 
     private boolean hasKeyOfItsName(String user) throws AdminFailure {
-        return client.list(Map.of("account", account, "user", user), "keys")
-                .valueStream()
-                .anyMatch(key -> key.path("accessKey").asString().equals(user));
+        return client.list(ListedKey.class, Map.of("account", account, "user", user), "keys").stream()
+                .anyMatch(key -> key.accessKey().equals(user));
     }
 
     private boolean signs(String key, String secret) throws AdminFailure {
@@ -137,26 +154,14 @@ public final class Namesakes {
         }
     }
 
-    private static boolean hasOnly(JsonNode holder, Set<String> policies) {
-        return holder.path("inlinePolicies").isEmpty() && policies.containsAll(texts(holder.path("policies")));
-    }
-
     /** Whether the export would change a policy that is in use, but by none of the holders that it has in the export. */
-    private static boolean isOfOthers(JsonNode policy, JsonNode document, Side exported) {
-        String name = policy.path("name").asString();
-        return policy.path("attachments").asLong() > 0
-                && !MinioDialect.asWritten(policy.path("document"))
+    private static boolean isOfOthers(ShownPolicy policy, JsonNode document, Side exported) {
+        return policy.attachments() > 0
+                && !MinioDialect.asWritten(policy.document())
                         .equals(ExportedPolicy.ofIdentity(document).document())
-                && policy.path("attachedTo")
-                        .valueStream()
-                        .noneMatch(use -> exported.policiesOf(
-                                        use.path("kind").asString(),
-                                        use.path("name").asString())
-                                .contains(name));
-    }
-
-    private static List<String> texts(JsonNode list) {
-        return list.valueStream().map(item -> item.asString("")).toList();
+                && policy.attachedTo().stream()
+                        .noneMatch(use ->
+                                exported.policiesOf(use.kind(), use.name()).contains(policy.name()));
     }
 
     /** The memberships and attachments of an export. */
@@ -167,9 +172,9 @@ public final class Namesakes {
 
         Side(MinioExport export) {
             groups = export.entries(MinioExport.GROUPS);
-            groups.forEach((group, entry) -> texts(entry.path("members"))
+            groups.forEach((group, entry) -> entry.path("members")
                     .forEach(member -> groupsOfUsers
-                            .computeIfAbsent(member, _ -> new HashSet<>())
+                            .computeIfAbsent(member.asString(""), _ -> new HashSet<>())
                             .add(group)));
             mappings = Map.of(
                     "user", export.entries(MinioExport.USER_POLICIES),

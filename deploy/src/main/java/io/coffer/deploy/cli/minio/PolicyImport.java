@@ -39,10 +39,10 @@ final class PolicyImport {
     private final NavigableMap<String, JsonNode> policies;
     private final ImportReport report;
 
-    /** The names here of the policies that were taken, by their names in the export. */
+    /** The names of the imported policies in this store, by their names in the export. */
     private final Map<String, String> names = new HashMap<>();
 
-    /** The differences of the built-in policies that nobody has got yet. */
+    /** The differences of built-in policies from MinIO's, by name. Each is reported when its policy is first attached. */
     private final Map<String, String> unreported = new HashMap<>();
 
     PolicyImport(StoreClient store, MinioExport export, ImportReport report) {
@@ -76,7 +76,7 @@ final class PolicyImport {
                 : name;
     }
 
-    /** A built-in policy is read by Amazon's rules. Its differences are reported once somebody gets it. */
+    /** A built-in policy is read by Amazon's rules. This notes the requests that it therefore no longer allows. */
     private void noteLosses(String name, JsonNode policy) {
         List<String> lost = new ArrayList<>(ExportedPolicy.lostRequests(policy));
         if (MinioDialect.additions(policy).contains("s3:GetObjectVersion")) {
@@ -163,7 +163,7 @@ final class PolicyImport {
         return complete;
     }
 
-    /** Reports the policies of a mapping whose holder is not here. */
+    /** Reports the policies of a mapping as skipped, because its user or group was not imported. */
     void skip(String holder, String name, JsonNode mapping, String reason) {
         named(mapping).forEach(policy -> report.left(ATTACHMENT, policy + " to " + holder + " " + name, reason));
     }
