@@ -12,6 +12,7 @@ import io.coffer.deploy.cli.admin.protection.RecoveryKeyCommand;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.api.admin.backup.RecoveryKeyRoutes.CreatedRecoveryKey;
 import io.coffer.gateway.api.admin.hardware.TokenOperations.CreatedToken;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
@@ -27,7 +28,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 
 /** {@code coffer setup}. */
 @Command(
@@ -251,8 +251,9 @@ public final class SetupCommand extends HostCommand {
 
     private static void showRecoveryKey(AdminClient admin, Dialogue dialogue) {
         try {
-            JsonNode created = admin.post(Map.of(), "recovery-key");
-            dialogue.document().put("recoveryKey", created.path("key").asString());
+            CreatedRecoveryKey created =
+                    admin.post(CreatedRecoveryKey.class, Map.of(), "recovery-key");
+            dialogue.document().put("recoveryKey", created.key());
             dialogue.say("\n" + RecoveryKeyCommand.presentation(created));
         } catch (AdminFailure e) {
             dialogue.say(

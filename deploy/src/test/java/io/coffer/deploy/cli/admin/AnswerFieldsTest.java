@@ -11,14 +11,12 @@ import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.core.outbound.Trust;
-import io.coffer.gateway.feature.verify.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -44,7 +42,6 @@ final class AnswerFieldsTest {
     /** The look-ups that are right although the check cannot tell, as patterns. */
     private static final List<String> EXCUSED = List.of(
             "Usage.java:\\d+ 'buckets' .*", // Only the rows that sum up an account have it.
-            "(Replication|Pair)Command.java:\\d+ 'archived' .*", // The sums are named after the findings.
             "Namesakes.java:\\d+ '(members|secretKey)' .*", // They are in MinIO's export.
             "SetupCommand.java:\\d+ 'joinLine' .*"); // It reads the command's own output.
 
@@ -89,16 +86,6 @@ final class AnswerFieldsTest {
                 .isEmpty();
         assertThat(EXCUSED)
                 .allMatch(pattern -> faults.stream().anyMatch(fault -> fault.matches(pattern)), "is still needed");
-    }
-
-    /** The counts of a verification are a map, whose keys are not in the OpenAPI document. */
-    @Test
-    void theSummaryOfAVerificationReadsOnlyCountsThatExist() throws IOException {
-        String source = Files.readString(SOURCES.resolve("cli/admin/protection/VerifySummary.java"));
-        assertThat(Pattern.compile("count\\(\"(\\w+)\"\\)").matcher(source).results())
-                .map(name -> name.group(1).replaceAll("[A-Z]", "_$0").toUpperCase(Locale.ROOT))
-                .isNotEmpty()
-                .isSubsetOf(Stream.of(Report.Count.values()).map(Enum::name).toList());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin.protection;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.backup.BackupListing;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
@@ -15,8 +16,11 @@ import io.coffer.deploy.backup.S3Location;
 import io.coffer.deploy.cli.RestoreCommand;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.backup.BackupOperations.ListedBackup;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,17 +31,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 
-/**
- * {@code coffer admin backup}. A server makes backups; to look at them takes none, because they are needed most when none runs.
- */
+/** {@code coffer admin backup}. Only creating a backup needs a server, because backups are needed most when none runs. */
 @Command(
         name = "backup",
         description = "Backups of the store's own metadata, whereas 'backup-target' serves backup programs.",
@@ -47,8 +49,31 @@ public final class BackupCommand extends Noun {
             "The backup location: a directory for backups alone, on the host of the server that writes them, or s3://BUCKET/PREFIX.";
     private static final Duration POLL = Duration.ofMillis(250);
 
-    /** Half of the largest request to the admin interface. A system's whole bundle is larger. */
+    /** The most characters of CA certificates that are sent: half of the admin API's largest request. A system's whole bundle is larger. */
     private static final int MAX_AUTHORITIES = 32 << 10;
+
+    private static final Columns<StoredBackup> COLUMNS = Columns.of(StoredBackup.class)
+            .add("id", StoredBackup::id)
+            .add("time", StoredBackup::time)
+            .bytes("bytes", StoredBackup::bytes)
+            .bytes("new bytes", StoredBackup::newBytes)
+            .add("last verified", StoredBackup::lastVerified)
+            .add("problem", StoredBackup::problem);
+
+    /** A backup in the output of {@code list} and {@code verify}. The members that are unknown are left out. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record StoredBackup(
+            String id,
+            @Nullable String time,
+            @Nullable String clusterId,
+            @Nullable Long bytes,
+            @Nullable Long newBytes,
+            @Nullable String lastVerified,
+            String problem) {
+        StoredBackup(String id, @Nullable String lastVerified, String problem) {
+            this(id, null, null, null, null, lastVerified, problem);
+        }
+    }
 
     /** The option that chooses the node that writes a backup. */
     static final class Writer {
@@ -65,7 +90,7 @@ public final class BackupCommand extends Noun {
         private boolean any;
     }
 
-    /** Which backups stay. */
+    /** The options that choose the backups to keep. */
     static final class Keep {
         @Option(names = "--last", paramLabel = "N", description = "The number of backups to keep.")
         private int last;
@@ -202,6 +227,7 @@ public final class BackupCommand extends Noun {
         return writer.any ? "" : own.orElse(writer.node);
     }
 
+    /** The body of a request for a backup. */
     private Map<String, Object> order(BackupPlace place, Writer writer) throws IOException, InterruptedException {
         Map<String, Object> order = new HashMap<>(Map.of(
                 "location", place.location(),
@@ -226,30 +252,27 @@ public final class BackupCommand extends Noun {
 
     /** Shows the progress of a backup until it is complete. */
     private JsonNode await(AdminClient client, JsonNode begun) throws AdminFailure, InterruptedException {
-        JsonNode backup = begun;
-        JsonNode job = backup.path("job");
-        while (backup.path("state").asString("").equals("RUNNING")) {
+        JsonNode answer = begun;
+        ListedBackup backup = Answers.read(ListedBackup.class, answer);
+        long job = backup.job();
+        while (backup.state().equals("RUNNING")) {
             Thread.sleep(POLL);
-            backup = client.get("backup");
-            if (!backup.path("job").equals(job)) {
+            answer = client.get("backup");
+            backup = Answers.read(ListedBackup.class, answer);
+            if (backup.job() != job) {
                 throw new AdminFailure(
                         "another backup has begun since: 'coffer admin backup list' shows whether this one is whole");
             }
             admin.progress(
-                    backup.path("totalBytes").asLong(0) == 0
+                    backup.totalBytes() == 0
                             ? "Opening the backup location"
-                            : "Backing up: " + rounded(backup, "bytes") + " of " + rounded(backup, "totalBytes"));
+                            : "Backing up: " + DataSize.ofBytes(backup.bytes()).rounded() + " of "
+                                    + DataSize.ofBytes(backup.totalBytes()).rounded());
         }
-        if (!backup.path("state").asString("").equals("DONE")) {
-            String node = backup.path("node").asString("");
-            throw new AdminFailure(
-                    (node.isEmpty() ? "" : node + ": ") + backup.path("problem").asString(""));
+        if (!backup.state().equals("DONE")) {
+            throw new AdminFailure((backup.node().isEmpty() ? "" : backup.node() + ": ") + backup.problem());
         }
-        return backup;
-    }
-
-    private static String rounded(JsonNode document, String name) {
-        return DataSize.ofBytes(document.path(name).asLong(0)).rounded();
+        return answer;
     }
 
     /** Work on a backup location that is open. */
@@ -274,20 +297,19 @@ public final class BackupCommand extends Noun {
             BackupListing listing = repository.list();
             Set<String> damaged = repository.markedAsDamaged(listing);
             Map<String, Instant> verified = repository.lastVerified();
-            ArrayNode items = JsonMapper.shared().createArrayNode();
+            List<StoredBackup> items = new ArrayList<>();
             for (BackupSummary backup : listing.backups()) {
-                items.addObject()
-                        .put("id", backup.id())
-                        .put("time", backup.time().toString())
-                        .put("clusterId", backup.cluster().toString())
-                        .put("bytes", backup.bytes())
-                        .put("newBytes", backup.newBytes())
-                        .put("lastVerified", Objects.toString(verified.get(backup.id()), ""))
-                        .put("problem", damaged.contains(backup.id()) ? "failed a verification" : "");
+                items.add(new StoredBackup(
+                        backup.id(),
+                        backup.time().toString(),
+                        backup.cluster().toString(),
+                        backup.bytes(),
+                        backup.newBytes(),
+                        Objects.toString(verified.get(backup.id()), ""),
+                        damaged.contains(backup.id()) ? "failed a verification" : ""));
             }
-            listing.unreadable()
-                    .forEach((id, why) -> items.addObject().put("id", id).put("problem", why));
-            admin.print(items, List.of("id", "time", "bytes", "newBytes", "lastVerified", "problem"));
+            listing.unreadable().forEach((id, why) -> items.add(new StoredBackup(id, null, why)));
+            admin.print(JsonMapper.shared().valueToTree(items), COLUMNS);
         });
     }
 
@@ -315,7 +337,7 @@ public final class BackupCommand extends Noun {
         BackupPlace place = options.at(location);
         return in(place, target -> {
             BackupProof proof = new BackupProof(target, scratch, RestoreCommand::verify);
-            // It marks what is damaged, so that the next backup stores those bytes again.
+            // The repository is opened for writing to mark damaged files, so that the next backup stores them again.
             BackupRepository repository = place.toChange(target);
             BackupListing listing = repository.list();
             if (id.isEmpty() && !listing.unreadable().isEmpty()) {
@@ -329,25 +351,22 @@ public final class BackupCommand extends Noun {
             }
             // All are verified, because a damaged one counts as good until it is marked.
             List<String> problems = new ArrayList<>();
-            ArrayNode results = JsonMapper.shared().createArrayNode();
+            List<StoredBackup> results = new ArrayList<>();
             for (String one : ids) {
                 admin.progress("Verifying backup " + (results.size() + 1) + " of " + ids.size() + ": " + one);
                 try {
                     proof.verify(repository.read(one));
-                    results.addObject()
-                            .put("id", one)
-                            .put("lastVerified", repository.noteVerified(one).toString())
-                            .put("problem", "");
+                    results.add(new StoredBackup(one, repository.noteVerified(one).toString(), ""));
                     if (!admin.printsJson()) {
                         admin.print(one + " is whole");
                     }
                 } catch (DamagedException e) {
                     problems.add(String.valueOf(e.getMessage()));
-                    results.addObject().put("id", one).put("problem", problems.getLast());
+                    results.add(new StoredBackup(one, null, problems.getLast()));
                 }
             }
             if (admin.printsJson()) {
-                admin.print(results);
+                admin.print(JsonMapper.shared().writeValueAsString(results));
             }
             if (!problems.isEmpty()) {
                 throw new DamagedException(String.join("; ", problems));
@@ -383,7 +402,7 @@ public final class BackupCommand extends Noun {
             admin.progress("Deleting expired backups");
             List<String> expired = List.copyOf(place.toChange(target).expire(rule));
             if (admin.printsJson()) {
-                admin.print(JsonMapper.shared().createObjectNode().putPOJO("deleted", expired));
+                admin.print(JsonMapper.shared().writeValueAsString(Map.of("deleted", expired)));
             } else {
                 expired.forEach(one -> admin.print(one + " is deleted"));
             }

@@ -3,6 +3,9 @@ package io.coffer.deploy.cli.admin.protection;
 import io.coffer.deploy.cli.CommandFamily;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
+import io.coffer.gateway.api.admin.storage.MasterKeyOperations.ListedMasterKey;
+import io.coffer.gateway.api.admin.storage.MasterKeyOperations.Rewrap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,25 @@ import picocli.CommandLine.ParentCommand;
         description = "KMS keys, which are named by id, ARN or alias.",
         synopsisSubcommandLabel = "COMMAND")
 final class KmsKeyCommand extends CommandFamily {
+    private static final Columns<ListedMasterKey> KEYS = Columns.of(ListedMasterKey.class)
+            .add("key id", ListedMasterKey::keyId)
+            .add("alias", ListedMasterKey::alias)
+            .add("enabled", ListedMasterKey::enabled)
+            .add("versions", ListedMasterKey::versions)
+            .add("data versions", ListedMasterKey::dataVersions)
+            .optional("users", ListedMasterKey::users)
+            .add("root key", ListedMasterKey::rootKey)
+            .optional("description", ListedMasterKey::description);
+    private static final Columns<Rewrap> REWRAPS = Columns.of(Rewrap.class)
+            .add("key id", Rewrap::keyId)
+            .add("to version", Rewrap::toVersion)
+            .add("state", Rewrap::state)
+            .add("groups done", Rewrap::groupsDone)
+            .add("groups", Rewrap::groups)
+            .add("rewrapped", Rewrap::rewrapped)
+            .add("left", Rewrap::left)
+            .optional("reason", Rewrap::reason);
+
     @ParentCommand
     private KmsCommand kms;
 
@@ -59,17 +81,7 @@ final class KmsKeyCommand extends CommandFamily {
     @Command(name = "list", description = "List keys.")
     int list() throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
-            kms.admin.print(
-                    client.list(Map.of(), "kms", "keys"),
-                    List.of(
-                            "keyId",
-                            "alias",
-                            "enabled",
-                            "versions",
-                            "dataVersions",
-                            "users?",
-                            "rootKey",
-                            "description?"));
+            kms.admin.print(client.list(Map.of(), "kms", "keys"), KEYS);
         }
         return 0;
     }
@@ -90,9 +102,7 @@ final class KmsKeyCommand extends CommandFamily {
     @Command(name = "rewraps", description = "Show the progress of rewraps.")
     int rewraps() throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
-            kms.admin.print(
-                    client.list(Map.of(), "kms", "rewraps"),
-                    List.of("keyId", "toVersion", "state", "groupsDone", "groups", "rewrapped", "left", "reason?"));
+            kms.admin.print(client.list(Map.of(), "kms", "rewraps"), REWRAPS);
         }
         return 0;
     }

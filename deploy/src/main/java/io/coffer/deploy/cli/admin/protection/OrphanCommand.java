@@ -2,9 +2,10 @@ package io.coffer.deploy.cli.admin.protection;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.host.NodeCommand;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.gateway.api.admin.hardware.OrphanOperations.ListedOrphans;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -17,7 +18,12 @@ import picocli.CommandLine.Parameters;
 public final class OrphanCommand extends Noun {
     @Command(name = "list", description = "List the disks with orphan chunks, and the reasons for keeping them.")
     int list() throws AdminFailure {
-        return listByHost("orphans", List.of("disk", "reason", "state", "chunks", "bytes"));
+        return listByHost("orphans", names -> Columns.of(ListedOrphans.class)
+                .add("disk", orphans -> names.disk(orphans.node(), orphans.path(), orphans.diskId()))
+                .add("reason", ListedOrphans::reason)
+                .add("state", ListedOrphans::state)
+                .add("chunks", ListedOrphans::chunks)
+                .bytes("bytes", ListedOrphans::bytes));
     }
 
     @Command(name = "delete", description = "Delete the orphan chunks now listed for a disk. This cannot be undone.")

@@ -2,9 +2,15 @@ package io.coffer.deploy.cli.admin.protection;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.storage.ConversionRoutes.ListedConversion;
+import io.coffer.gateway.api.admin.storage.PlanOperations.Plan;
+import io.coffer.gateway.api.admin.storage.ProtectionOperations.AccountDefault;
+import io.coffer.gateway.api.admin.storage.ProtectionOperations.Defaults;
+import io.coffer.gateway.api.admin.storage.ProtectionOperations.ListedProtection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +29,34 @@ public final class ProtectionCommand extends Noun {
     private static final String POLICIES = "policies";
     private static final String DEFAULT = "default";
 
+    private static final Columns<ListedProtection> COLUMNS = Columns.of(ListedProtection.class)
+            .add("name", ListedProtection::name)
+            .add("large", ListedProtection::large)
+            .add("small", ListedProtection::small)
+            .add("small below", ListedProtection::smallBelow)
+            .optional("large class", ListedProtection::largeClass)
+            .optional("small class", ListedProtection::smallClass)
+            .add("across", ListedProtection::across)
+            .optional("sites", ListedProtection::sites)
+            .optional("on site loss", ListedProtection::onSiteLoss)
+            .add("volumes", ListedProtection::volumes)
+            .optional("default for", ListedProtection::defaultFor)
+            .optional("lacks", ListedProtection::lacks);
+    private static final Columns<AccountDefault> ACCOUNT_DEFAULTS = Columns.of(AccountDefault.class)
+            .add("account id", AccountDefault::accountId)
+            .add("name", AccountDefault::name)
+            .add("policy", AccountDefault::policy);
+    private static final Columns<ListedConversion> CONVERSIONS = Columns.of(ListedConversion.class)
+            .add("bucket", ListedConversion::bucket)
+            .add("policy", ListedConversion::policy)
+            .add("state", ListedConversion::state)
+            .bytes("scanned", ListedConversion::scannedBytes)
+            .bytes("total", ListedConversion::totalBytes)
+            .bytes("rewritten", ListedConversion::rewrittenBytes)
+            .optionalBytes("locked", ListedConversion::lockedBytes)
+            .add("begun", ListedConversion::begun)
+            .optional("problem", ListedConversion::problem);
+
     @Command(name = "create", description = "Create a policy. It cannot be changed later.")
     int create(
             @Parameters(paramLabel = "NAME", description = "Letters, digits, hyphens and underscores.") String name,
@@ -36,21 +70,7 @@ public final class ProtectionCommand extends Noun {
     @Command(name = "list", description = "List the policies that are defined or in use.")
     int list() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            admin.print(
-                    client.list(Map.of(), PROTECTION, POLICIES),
-                    List.of(
-                            "name",
-                            "large",
-                            "small",
-                            "smallBelow",
-                            "largeClass?",
-                            "smallClass?",
-                            "across",
-                            "sites?",
-                            "onSiteLoss?",
-                            "volumes",
-                            "defaultFor?",
-                            "lacks?"));
+            admin.print(client.list(Map.of(), PROTECTION, POLICIES), COLUMNS);
         }
         return 0;
     }
@@ -86,7 +106,8 @@ public final class ProtectionCommand extends Noun {
             } else if (unset) {
                 client.ask("DELETE", account.isEmpty() ? Map.of() : Map.of("account", account), PROTECTION, DEFAULT);
             }
-            admin.print(client.get(PROTECTION, DEFAULT), Map.of("accounts", List.of("accountId", "name", "policy")));
+            JsonNode answer = client.get(PROTECTION, DEFAULT);
+            admin.print(answer, Answers.read(Defaults.class, answer).accounts(), ACCOUNT_DEFAULTS);
         }
         return 0;
     }
@@ -114,12 +135,13 @@ public final class ProtectionCommand extends Noun {
             throw new AdminFailure("give either a policy's name or the options that define one, not both");
         }
         try (AdminClient client = admin.client()) {
-            JsonNode plan = name == null
+            JsonNode answer = name == null
                     ? client.post(options.fields(), PROTECTION, "plan")
                     : client.get(PROTECTION, POLICIES, name, "plan");
-            admin.print(admin.printsJson() ? plan.toString() : PlanText.of(plan));
-            if (!plan.path("satisfied").asBoolean(false)) {
-                throw new AdminFailure(PlanText.lacks(plan));
+            admin.print(admin.printsJson() ? answer.toString() : PlanText.of(answer));
+            Plan plan = Answers.read(Plan.class, answer);
+            if (!plan.satisfied()) {
+                throw new AdminFailure("the cluster is too small: " + String.join(". ", plan.lacks()));
             }
         }
         return 0;
@@ -144,18 +166,7 @@ public final class ProtectionCommand extends Noun {
     @Command(name = "conversions", description = "Show the progress of the conversions of buckets.")
     int conversions() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            admin.print(
-                    client.list(Map.of(), PROTECTION, "conversions"),
-                    List.of(
-                            "bucket",
-                            "policy",
-                            "state",
-                            "scannedBytes",
-                            "totalBytes",
-                            "rewrittenBytes",
-                            "lockedBytes?",
-                            "begun",
-                            "problem?"));
+            admin.print(client.list(Map.of(), PROTECTION, "conversions"), CONVERSIONS);
         }
         return 0;
     }

@@ -6,6 +6,9 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
 import io.coffer.deploy.cli.admin.shared.TextFile;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.backup.RecoveryKeyRoutes.ConfirmedRecoveryKey;
+import io.coffer.gateway.api.admin.backup.RecoveryKeyRoutes.CreatedRecoveryKey;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,7 +23,7 @@ public final class RecoveryKeyCommand extends Noun {
     private static final String CONFIRM = "coffer admin recovery-key confirm --key-file FILE";
 
     /** The text that shows a new key to a person. */
-    public static String presentation(JsonNode created) {
+    public static String presentation(CreatedRecoveryKey created) {
         return """
                 The cluster keeps a backup of its metadata on its data disks. If the system disks are lost,
                 'coffer recover' brings the cluster back with this recovery key. It is shown only once:
@@ -29,9 +32,7 @@ public final class RecoveryKeyCommand extends Noun {
 
                 Store it away from the cluster, and guard it like the root key.
                 Then prove that with '%s'.%s""".formatted(
-                created.path("key").asString(),
-                CONFIRM,
-                created.path("replacement").asBoolean() ? "\nUntil then, only the earlier key opens the backup." : "");
+                created.key(), CONFIRM, created.replacement() ? "\nUntil then, only the earlier key opens the backup." : "");
     }
 
     @Command(
@@ -40,14 +41,15 @@ public final class RecoveryKeyCommand extends Noun {
                     "Show a new key once, and switch the backup on the data disks on. An earlier key stays valid until the new one is confirmed.")
     int create(@Option(names = "--bare", description = "Print only the key.") boolean bare) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            JsonNode created = client.post(Map.of(), "recovery-key");
+            JsonNode answer = client.post(Map.of(), "recovery-key");
+            CreatedRecoveryKey created = Answers.read(CreatedRecoveryKey.class, answer);
             if (bare) {
-                admin.print(created.path("key").asString());
-                if (created.path("replacement").asBoolean()) {
+                admin.print(created.key());
+                if (created.replacement()) {
                     admin.warn("this key opens the backup only after '" + CONFIRM + "'");
                 }
             } else if (admin.printsJson()) {
-                admin.print(created);
+                admin.print(answer);
             } else {
                 admin.print(presentation(created));
             }
@@ -76,7 +78,7 @@ public final class RecoveryKeyCommand extends Noun {
                 admin.print(confirmed);
             } else {
                 admin.print(
-                        confirmed.path("replaced").asBoolean()
+                        Answers.read(ConfirmedRecoveryKey.class, confirmed).replaced()
                                 ? "The new recovery key has taken effect. Keep the earlier one until 'coffer admin status' shows that the backup on the data disks is current."
                                 : "The recovery key is confirmed.");
             }

@@ -3,6 +3,9 @@ package io.coffer.deploy.cli.admin.protection;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.verify.VerificationOperations.VerificationStatus;
+import io.coffer.gateway.feature.verify.Verifications;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,32 +58,28 @@ public final class VerificationCommand extends Noun {
             description =
                     "Show the progress and the findings. The exit code is that of 'verify', and 1 until it is complete.")
     int status() throws AdminFailure {
-        JsonNode status;
+        JsonNode answer;
         try (AdminClient client = admin.client()) {
-            status = client.get("verification");
+            answer = client.get("verification");
         }
-        String state = status.path("state").asString("");
-        VerifySummary summary = new VerifySummary(
-                status.path("quick").asBoolean(false),
-                status.path("readTiers").asBoolean(false),
-                status.path("bucket").asString(""),
-                status.path("prefix").asString(""));
-        summary.add(status);
+        VerificationStatus status = Answers.read(VerificationStatus.class, answer);
+        boolean isDone = status.state() == Verifications.State.DONE;
+        VerifySummary summary = new VerifySummary(status.quick(), status.readTiers(), status.bucket(), status.prefix());
+        summary.add(status.counts(), status.disks());
         if (admin.printsJson()) {
-            admin.print(status);
+            admin.print(answer);
         } else {
-            String deadline = (status.path("lateSeconds").asLong(0) > 0 ? ", overdue since " : ", due at ")
-                    + status.path("due").asString("");
-            admin.print(state + ": started at " + status.path("started").asString("")
-                    + (state.equals("DONE") || state.equals("CANCELLED") ? "" : deadline) + ".");
-            status.path("objects").forEach(object -> admin.print(VerifyText.object(object)));
+            String deadline = (status.lateSeconds() > 0 ? ", overdue since " : ", due at ") + status.due();
+            admin.print(status.state() + ": started at " + status.started()
+                    + (status.state() == Verifications.State.RUNNING ? deadline : "") + ".");
+            status.objects().forEach(object -> admin.print(VerifyText.object(object)));
             summary.disks().forEach(disk -> admin.print(VerifyText.disk(disk)));
-            if (status.path("truncated").asBoolean(false)) {
+            if (status.truncated()) {
                 admin.print("Only the worst findings are listed. 'coffer admin verify' lists all.");
             }
-            admin.print(summary.toText(state.equals("DONE")));
+            admin.print(summary.toText(isDone));
         }
-        return state.equals("DONE") ? summary.exitCode() : 1;
+        return isDone ? summary.exitCode() : 1;
     }
 
     @Command(name = "cancel", description = "Stop the verification and keep its findings.")

@@ -3,6 +3,8 @@ package io.coffer.deploy.cli.admin.protection;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.gateway.api.admin.verify.VerifyOperations.ListedObject;
+import io.coffer.gateway.api.admin.verify.VerifyOperations.VerifiedPage;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,8 +19,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin verify}: asks for page after page, and prints what each has found. */
 @Command(
@@ -40,8 +40,8 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
-    /** The refusals that may pass. The empty code stands for no answer at all. */
-    private static final Set<String> PASSING = Set.of("", "ServiceUnavailable", "SlowDown");
+    /** The error codes of temporary failures. The empty code stands for no answer at all. */
+    private static final Set<String> TEMPORARY = Set.of("", "ServiceUnavailable", "SlowDown");
 
     @ParentCommand
     private Invocation admin;
@@ -70,15 +70,15 @@ public final class VerifyCommand implements Callable<Integer> {
         VerifySummary summary = new VerifySummary(
                 quick, readTiers, String.valueOf(request.get("bucket")), String.valueOf(request.get("prefix")));
         try (AdminClient client = admin.client()) {
-            JsonNode page = client.post(request, "verify");
+            VerifiedPage page = client.post(VerifiedPage.class, request, "verify");
             while (show(page, summary)) {
-                request.put("after", page.path("next").asString());
-                page = insist(client, request);
+                request.put("after", page.next());
+                page = requestPageWithRetries(client, request);
             }
         }
         if (admin.printsJson()) {
-            summary.disks().forEach(disk -> printJson("disk", disk));
-            printJson("summary", summary.toJson());
+            summary.disks().forEach(disk -> admin.print(VerifyText.jsonLine("disk", disk)));
+            admin.print(VerifyText.jsonLine("summary", summary.toJson()));
         } else {
             summary.disks().forEach(disk -> admin.print(VerifyText.disk(disk)));
             admin.print(summary.toText(true));
@@ -108,34 +108,27 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     /** Returns whether another page follows. */
-    private boolean show(JsonNode page, VerifySummary summary) {
-        summary.add(page);
-        for (JsonNode object : page.path("objects")) {
-            if (admin.printsJson()) {
-                printJson("object", object);
-            } else {
-                admin.print(VerifyText.object(object));
-            }
+    private boolean show(VerifiedPage page, VerifySummary summary) {
+        summary.add(page.counts(), page.disks());
+        for (ListedObject object : page.objects()) {
+            admin.print(admin.printsJson() ? VerifyText.jsonLine("object", object) : VerifyText.object(object));
         }
-        admin.progress(summary.progress() + ", at " + page.path("at").asString(""));
-        return !page.path("next").asString("").isEmpty();
+        admin.progress(summary.progress() + ", at " + page.at());
+        return !page.next().isEmpty();
     }
 
-    private JsonNode insist(AdminClient client, Map<String, Object> request) throws AdminFailure, InterruptedException {
+    private VerifiedPage requestPageWithRetries(AdminClient client, Map<String, Object> request)
+            throws AdminFailure, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return client.post(request, "verify");
+                return client.post(VerifiedPage.class, request, "verify");
             } catch (AdminFailure e) {
-                if (attempt == ATTEMPTS || !PASSING.contains(e.code())) {
+                if (attempt == ATTEMPTS || !TEMPORARY.contains(e.code())) {
                     throw new AdminFailure("the verification is incomplete: " + e.getMessage(), e.code());
                 }
                 admin.progress("trying again: " + e.getMessage());
                 Thread.sleep(PAUSE);
             }
         }
-    }
-
-    private void printJson(String kind, JsonNode value) {
-        admin.print(JsonMapper.shared().createObjectNode().set(kind, value).toString());
     }
 }

@@ -1,8 +1,12 @@
 package io.coffer.deploy.cli.admin.protection;
 
 import io.coffer.common.text.Plural;
+import io.coffer.gateway.api.admin.verify.VerifyOperations;
+import io.coffer.gateway.feature.verify.Report.Count;
+import io.coffer.gateway.feature.verify.Report.DiskFinding;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import tools.jackson.databind.JsonNode;
@@ -24,9 +28,9 @@ final class VerifySummary {
     private final Map<String, Long> counts = new LinkedHashMap<>();
 
     /** One finding for each disk and kind. */
-    private final Map<String, ObjectNode> disks = new LinkedHashMap<>();
+    private final Map<String, DiskFinding> disks = new LinkedHashMap<>();
 
-    /** @param bucket empty for all buckets, with which the disks are listed too */
+    /** @param bucket empty for a verification of all buckets, which also searches the disks for orphan chunks */
     VerifySummary(boolean quick, boolean readTiers, String bucket, String prefix) {
         this.quick = quick;
         this.readTiers = readTiers;
@@ -35,49 +39,46 @@ final class VerifySummary {
         this.prefix = prefix;
     }
 
-    void add(JsonNode page) {
-        page.path("counts")
-                .properties()
-                .forEach(count -> counts.merge(count.getKey(), count.getValue().asLong(0), Long::sum));
-        for (JsonNode disk : page.path("disks")) {
-            disks.merge(
-                    disk.path("diskId").asString("") + disk.path("kind").asString(""),
-                    (ObjectNode) disk,
-                    (sum, more) -> sum.put(
-                                    "chunks",
-                                    sum.path("chunks").asLong(0)
-                                            + more.path("chunks").asLong(0))
-                            .put(
-                                    "bytes",
-                                    sum.path("bytes").asLong(0)
-                                            + more.path("bytes").asLong(0)));
-        }
+    void add(Map<String, Long> moreCounts, List<DiskFinding> findings) {
+        moreCounts.forEach((name, count) -> counts.merge(name, count, Long::sum));
+        findings.forEach(finding -> disks.merge(finding.diskId() + finding.kind(), finding, VerifySummary::sum));
     }
 
-    Collection<ObjectNode> disks() {
+    private static DiskFinding sum(DiskFinding first, DiskFinding more) {
+        return new DiskFinding(
+                first.kind(),
+                first.node(),
+                first.diskId(),
+                first.path(),
+                first.chunks() + more.chunks(),
+                first.bytes() + more.bytes(),
+                first.extentIds());
+    }
+
+    Collection<DiskFinding> disks() {
         return disks.values();
     }
 
     int exitCode() {
-        if (count("lost") > 0) {
+        if (count(Count.LOST) > 0) {
             return LOST;
         }
-        if (count("inconsistent") > 0) {
+        if (count(Count.INCONSISTENT) > 0) {
             return INCONSISTENT;
         }
         // A prefix that matches nothing is probably mistyped, whereas an empty bucket is known to exist.
-        if (count("tiered") > 0 || (isEmpty() && !prefix.isEmpty())) {
+        if (count(Count.TIERED) > 0 || (isEmpty() && !prefix.isEmpty())) {
             return INCOMPLETE;
         }
-        return count("degraded") > 0 ? DEGRADED : 0;
+        return count(Count.DEGRADED) > 0 ? DEGRADED : 0;
     }
 
     String progress() {
         return "%d checked, %s, %d not whole"
                 .formatted(
-                        count("versions") + count("parts"),
-                        VerifyText.size(count("objectBytes")),
-                        count("degraded") + count("inconsistent") + count("lost"));
+                        count(Count.VERSIONS) + count(Count.PARTS),
+                        VerifyText.size(count(Count.OBJECT_BYTES)),
+                        count(Count.DEGRADED) + count(Count.INCONSISTENT) + count(Count.LOST));
     }
 
     JsonNode toJson() {
@@ -91,7 +92,7 @@ final class VerifySummary {
     }
 
     private boolean isEmpty() {
-        return count("versions") + count("parts") + count("tiered") + count("vanished") == 0;
+        return count(Count.VERSIONS) + count(Count.PARTS) + count(Count.TIERED) + count(Count.VANISHED) == 0;
     }
 
     /** @param complete whether the verification has reached its end */
@@ -102,35 +103,35 @@ final class VerifySummary {
         StringJoiner lines = new StringJoiner("\n");
         lines.add("Checked %s and %s of open uploads, %s: %d whole, %d degraded, %d inconsistent, %d lost."
                 .formatted(
-                        Plural.count(count("versions"), "version"),
-                        Plural.count(count("parts"), "part"),
-                        VerifyText.size(count("objectBytes")),
-                        count("whole"),
-                        count("degraded"),
-                        count("inconsistent"),
-                        count("lost")));
+                        Plural.count(count(Count.VERSIONS), "version"),
+                        Plural.count(count(Count.PARTS), "part"),
+                        VerifyText.size(count(Count.OBJECT_BYTES)),
+                        count(Count.WHOLE),
+                        count(Count.DEGRADED),
+                        count(Count.INCONSISTENT),
+                        count(Count.LOST)));
         lines.add(
                 quick
                         ? "No chunk was read, so damaged ones were not found: run it without --quick for that."
-                        : "Read " + VerifyText.size(count("readBytes")) + " from the disks.");
+                        : "Read " + VerifyText.size(count(Count.READ_BYTES)) + " from the disks.");
         lines.add(
                 everything
-                        ? "Compared " + Plural.count(count("listedChunks"), "chunk")
+                        ? "Compared " + Plural.count(count(Count.LISTED_CHUNKS), "chunk")
                                 + " on the disks with the metadata."
                         : "Chunks that nothing names belong to no bucket: verify everything to search the disks for them.");
-        if (count("vanished") > 0) {
-            lines.add("Deleted or replaced while being checked: " + count("vanished") + ".");
+        if (count(Count.VANISHED) > 0) {
+            lines.add("Deleted or replaced while being checked: " + count(Count.VANISHED) + ".");
         }
-        if (count("remoteObjects") > 0) {
-            String objects = Plural.count(count("remoteObjects"), "object") + " in remote tiers";
+        if (count(Count.REMOTE_OBJECTS) > 0) {
+            String objects = Plural.count(count(Count.REMOTE_OBJECTS), "object") + " in remote tiers";
             lines.add(
                     readTiers
                             ? "Read " + objects + " in full."
                             : "Read only the end of " + objects
                                     + ", or the length in a remote archive: --read-tiers finds damage in the rest.");
         }
-        if (count("tiered") > 0) {
-            lines.add("Not checked: " + Plural.count(count("tiered"), "version")
+        if (count(Count.TIERED) > 0) {
+            lines.add("Not checked: " + Plural.count(count(Count.TIERED), "version")
                     + " that an adoption has not copied yet, or in remote tiers that could not be read."
                     + " For the latter, the gateway's log has the cause"
                     + (readTiers ? ", unless they are in a remote archive." : "."));
@@ -138,7 +139,7 @@ final class VerifySummary {
         return lines.toString();
     }
 
-    private long count(String name) {
-        return counts.getOrDefault(name, 0L);
+    private long count(Count count) {
+        return counts.getOrDefault(VerifyOperations.name(count), 0L);
     }
 }

@@ -3,53 +3,60 @@ package io.coffer.deploy.cli.admin.protection;
 import static io.coffer.common.text.Plural.count;
 
 import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.api.admin.verify.LostVolumeOperations.LostVersion;
+import io.coffer.gateway.api.admin.verify.VerifyOperations.ListedObject;
+import io.coffer.gateway.feature.verify.ChunkFault;
+import io.coffer.gateway.feature.verify.ExtentHealth;
+import io.coffer.gateway.feature.verify.Report.DiskFinding;
+import io.coffer.gateway.feature.verify.Verdict;
 import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** The findings of a verification as lines for people. */
+/** Formats the findings of a verification, one on each line. */
 final class VerifyText {
     private VerifyText() {}
 
     /** One line for a version or part that is not whole. */
-    static String object(JsonNode object) {
-        JsonNode extent = object.path("worstExtent");
-        String verdict = object.path("verdict").asString("");
-        int spare = extent.path("spare").asInt(0);
+    static String object(ListedObject object) {
+        ExtentHealth extent = object.worstExtent();
+        int spare = extent.spare();
         StringJoiner reasons = new StringJoiner("; ");
-        reasons.add(size(object.path("affectedBytes").asLong(0)) + " of "
-                + size(object.path("size").asLong(0)) + " affected");
-        String problem = extent.path("problem").asString("");
-        if (!problem.isEmpty()) {
-            reasons.add(problem);
-        } else if (verdict.equals("LOST")) {
-            reasons.add(extent.path("scheme").asString("") + " is " + count(-spare, "chunk") + " short, "
-                    + (extent.path("mayReturn").asBoolean(false)
+        reasons.add(size(object.affectedBytes()) + " of " + size(object.size()) + " affected");
+        if (!extent.problem().isEmpty()) {
+            reasons.add(extent.problem());
+        } else if (object.verdict() == Verdict.LOST) {
+            reasons.add(extent.scheme() + " is " + count(-spare, "chunk") + " short, "
+                    + (extent.mayReturn()
                             ? "but disks that are away may still have enough"
                             : "and no disk that is away could make up for that"));
         } else {
-            reasons.add(extent.path("scheme").asString("")
+            reasons.add(extent.scheme()
                     + (spare == 0 ? " bears no further loss" : " can lose " + count(spare, "more chunk")));
         }
-        for (JsonNode chunk : extent.path("chunks")) {
-            reasons.add(
-                    "chunk " + chunk.path("index").asInt(0) + " " + words(chunk.path("state")) + " on " + place(chunk));
+        for (ChunkFault chunk : extent.chunks()) {
+            String state = chunk.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            reasons.add("chunk " + chunk.index() + " " + state + " on "
+                    + place(chunk.node(), chunk.path(), chunk.diskId()));
         }
-        return printable("%-12s %s: %s".formatted(verdict, name(object), reasons));
+        String suffix = suffix(object.versionId(), object.uploadId(), object.partNumber(), object.removed());
+        return printable(
+                "%-12s %s/%s%s: %s".formatted(object.verdict(), object.bucket(), object.key(), suffix, reasons));
     }
 
-    /** The bucket and key of a listed object, with its version or part. */
-    static String name(JsonNode object) {
-        return object.path("bucket").asString("") + "/" + object.path("key").asString("") + which(object);
+    /** One line for a version or part in a volume that is beyond repair. */
+    static String lost(LostVersion object) {
+        String suffix = suffix(object.versionId(), object.uploadId(), object.partNumber(), object.removed());
+        return printable("%-8s volume %s: %s/%s%s"
+                .formatted(object.state(), object.volumeId(), object.bucket(), object.key(), suffix));
     }
 
-    private static String which(JsonNode object) {
-        String upload = object.path("uploadId").asString("");
-        String version = object.path("versionId").asString("");
+    /** The text after a key that identifies the version or the part. */
+    private static String suffix(String version, String upload, int part, String removed) {
         if (!upload.isEmpty()) {
-            return " (part " + object.path("partNumber").asInt(0) + " of upload " + upload + ")";
+            return " (part " + part + " of upload " + upload + ")";
         }
-        String removed = object.path("removed").asString("");
         if (!removed.isEmpty()) {
             return " (" + (version.equals("null") ? "" : "version " + version + ", ")
                     + "kept by the recovery window since " + removed + ")";
@@ -58,28 +65,24 @@ final class VerifyText {
     }
 
     /** One line for what was found on a disk. */
-    static String disk(JsonNode disk) {
-        String kind = disk.path("kind").asString("");
-        String chunks = count(disk.path("chunks").asLong(0), "chunk") + " of "
-                + size(disk.path("bytes").asLong(0));
-        String what = switch (kind) {
-            case "UNNAMED" -> chunks + " that no metadata name; see 'coffer admin orphan list'";
-            case "YOUNG" -> chunks + " that no metadata name yet; uploads may be under way";
-            case "MISPLACED" -> chunks + " of volumes that have no such member here; repair removes them after a move";
-            case "UNLISTED" -> "no answer, so its chunks were not compared with the metadata";
-            default -> chunks;
+    static String disk(DiskFinding disk) {
+        String chunks = count(disk.chunks(), "chunk") + " of " + size(disk.bytes());
+        String what = switch (disk.kind()) {
+            case UNNAMED -> chunks + " that no metadata name; see 'coffer admin orphan list'";
+            case YOUNG -> chunks + " that no metadata name yet; uploads may be under way";
+            case MISPLACED -> chunks + " of volumes that have no such member here; repair removes them after a move";
+            case UNLISTED -> "no answer, so its chunks were not compared with the metadata";
         };
-        return printable("%-12s %s: %s".formatted(kind, place(disk), what));
+        return printable("%-12s %s: %s".formatted(disk.kind(), place(disk.node(), disk.path(), disk.diskId()), what));
     }
 
-    private static String place(JsonNode onDisk) {
-        String path = onDisk.path("path").asString("");
-        return onDisk.path("node").asString("") + ":"
-                + (path.isEmpty() ? onDisk.path("diskId").asString("") : path);
+    private static String place(String node, String path, String diskId) {
+        return node + ":" + (path.isEmpty() ? diskId : path);
     }
 
-    private static String words(JsonNode constant) {
-        return constant.asString("").toLowerCase(Locale.ROOT).replace('_', ' ');
+    /** One line for {@code --json}: an object whose only member is named after the kind of the value. */
+    static String jsonLine(String kind, Object value) {
+        return JsonMapper.shared().writeValueAsString(Map.of(kind, value));
     }
 
     static String size(long bytes) {

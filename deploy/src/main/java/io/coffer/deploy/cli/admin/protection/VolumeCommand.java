@@ -2,9 +2,13 @@ package io.coffer.deploy.cli.admin.protection;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
-import io.coffer.deploy.cli.admin.shared.HostNames;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.gateway.api.admin.cluster.ClusterJson.ListedVolume;
+import io.coffer.gateway.api.admin.verify.LostVolumeOperations.LostObjects;
+import io.coffer.gateway.api.admin.verify.LostVolumeOperations.LostVersion;
+import io.coffer.gateway.api.admin.verify.LostVolumeOperations.LostVolume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,20 +17,30 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin volume}. */
 @Command(name = "volume", description = "Volumes and the disks that hold them.")
 public final class VolumeCommand extends Noun {
+    private static final Columns<LostVolume> LOST = Columns.of(LostVolume.class)
+            .add("volume id", LostVolume::volumeId)
+            .add("scheme", LostVolume::scheme)
+            .add("listed", LostVolume::listed)
+            .add("lost objects", LostVolume::lostObjects)
+            .add("readable objects", LostVolume::readableObjects)
+            .add("unknown objects", LostVolume::unknownObjects);
+
     @Command(name = "list", description = "List all volumes.")
     int list() throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            JsonNode volumes = client.list(Map.of(), "volumes");
-            HostNames names = HostNames.forTables(admin, client);
-            volumes.forEach(volume -> names.addTo(volume.path("members")));
-            admin.print(volumes, List.of("volumeId", "epoch", "policy", "scheme", "state", "behind", "members"));
-        }
-        return 0;
+        return listByHost("volumes", names -> Columns.of(ListedVolume.class)
+                .add("volume id", ListedVolume::volumeId)
+                .add("epoch", ListedVolume::epoch)
+                .add("policy", ListedVolume::policy)
+                .add("scheme", ListedVolume::scheme)
+                .add("state", ListedVolume::state)
+                .add("behind", ListedVolume::behind)
+                .add("members", volume -> volume.members().stream()
+                        .map(member -> names.node(member.node()))
+                        .toList()));
     }
 
     @Command(
@@ -37,40 +51,26 @@ public final class VolumeCommand extends Noun {
         try (AdminClient client = admin.client()) {
             String after = "";
             do {
-                JsonNode page = client.post(given("after", after), "lost-volumes", "objects");
-                page.path("objects").forEach(this::printObject);
-                after = page.path("next").asString("");
+                LostObjects page =
+                        client.post(LostObjects.class, given("after", after), "lost-volumes", "objects");
+                for (LostVersion object : page.objects()) {
+                    admin.print(admin.printsJson() ? VerifyText.jsonLine("object", object) : VerifyText.lost(object));
+                }
+                after = page.next();
             } while (!after.isEmpty());
             printVolumes(client.list(Map.of(), "lost-volumes"));
         }
         return 0;
     }
 
-    private void printObject(JsonNode object) {
-        admin.print(
-                admin.printsJson()
-                        ? JsonMapper.shared()
-                                .createObjectNode()
-                                .set("object", object)
-                                .toString()
-                        : VerifyText.printable("%-8s volume %s: %s"
-                                .formatted(
-                                        object.path("state").asString(""),
-                                        object.path("volumeId").asString(""),
-                                        VerifyText.name(object))));
-    }
-
     private void printVolumes(JsonNode volumes) {
         if (admin.printsJson()) {
-            volumes.forEach(volume -> admin.print(
-                    JsonMapper.shared().createObjectNode().set("volume", volume).toString()));
+            volumes.forEach(volume -> admin.print(VerifyText.jsonLine("volume", volume)));
         } else if (volumes.isEmpty()) {
             admin.print(
                     "No volume is beyond repair. Only disks that were declared lost with 'coffer admin disk lost' count as lost.");
         } else {
-            admin.print(
-                    volumes,
-                    List.of("volumeId", "scheme", "listed", "lostObjects", "readableObjects", "unknownObjects"));
+            admin.print(volumes, LOST);
             admin.print(
                     "\nKeep this list, and save any READABLE objects. Then 'coffer admin volume give-up VOLUME...' removes the volumes permanently.");
         }

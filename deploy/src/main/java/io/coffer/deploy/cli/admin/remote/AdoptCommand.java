@@ -3,8 +3,11 @@ package io.coffer.deploy.cli.admin.remote;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.remote.AdoptionRoutes.ListedAdoption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +25,15 @@ import tools.jackson.databind.node.ArrayNode;
         description = "Move buckets in from any S3 store while clients already use them here.",
         synopsisSubcommandLabel = "COMMAND")
 public final class AdoptCommand extends Noun {
-    private static final List<String> COLUMNS =
-            List.of("bucket", "source", "state", "versions", "bytes", "copiedBytes", "writeBack", "failure?");
+    private static final Columns<ListedAdoption> COLUMNS = Columns.of(ListedAdoption.class)
+            .add("bucket", ListedAdoption::bucket)
+            .add("source", ListedAdoption::source)
+            .add("state", ListedAdoption::state)
+            .add("versions", ListedAdoption::versions)
+            .bytes("bytes", ListedAdoption::bytes)
+            .bytes("copied", ListedAdoption::copiedBytes)
+            .add("write back", ListedAdoption::writeBack)
+            .optional("failure", ListedAdoption::failure);
     private static final List<String> STUCK = List.of("failing", "interrupted");
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -54,7 +64,8 @@ public final class AdoptCommand extends Noun {
             admin.print("Clients can use the bucket " + into
                     + " here from now on. 'coffer admin adopt status' shows the progress of the copy.");
             try (AdminClient client = admin.client()) {
-                ReplicationCommand.printTrial(admin, client.get("buckets", into, "adoption"));
+                ListedAdoption adoption = client.get(ListedAdoption.class, "buckets", into, "adoption");
+                ReplicationCommand.printTrial(admin, adoption.warnings(), adoption.unchecked());
             }
         }
         return 0;
@@ -68,53 +79,50 @@ public final class AdoptCommand extends Noun {
                     ? client.list(Map.of(), "adoptions")
                     : JsonMapper.shared().createArrayNode().add(client.get("buckets", bucket, "adoption"));
             admin.print(all, COLUMNS);
-            for (JsonNode one : all) {
-                ReplicationCommand.printFailed(admin, one, one.path("source").asString());
-                if (!admin.printsJson() && STUCK.contains(one.path("writeBack").asString())) {
+            for (ListedAdoption one : Answers.readAll(ListedAdoption.class, all)) {
+                printFailed(one);
+                if (!admin.printsJson() && STUCK.contains(one.writeBack())) {
                     admin.print("\nNew writes do not reach the old store. 'coffer admin replication status "
-                            + one.path("bucket").asString() + "' shows the cause.");
+                            + one.bucket() + "' shows the cause.");
                 }
             }
         }
         return 0;
     }
 
+    private void printFailed(ListedAdoption adoption) {
+        ReplicationCommand.printFailed(
+                admin, adoption.source(), adoption.warnings(), adoption.failed(), adoption.moreFailed());
+    }
+
     @Command(
             name = "prove",
             description = "Wait for a new pass over both buckets, and fail unless every object has arrived.")
     int prove(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure, InterruptedException {
-        JsonNode status;
+        JsonNode answer;
+        ListedAdoption status;
         try (AdminClient client = admin.client()) {
             client.tell("POST", "buckets", bucket, "adoption", "prove");
             do {
                 Thread.sleep(POLL);
-                status = client.get("buckets", bucket, "adoption");
+                answer = client.get("buckets", bucket, "adoption");
+                status = Answers.read(ListedAdoption.class, answer);
                 admin.progress("%s: %d versions are known, and %s are copied"
-                        .formatted(
-                                status.path("state").asString(),
-                                status.path("versions").asLong(),
-                                new DataSize(status.path("copiedBytes").asLong())));
-            } while (status.path("busy").asBoolean()
-                    && status.path("failure").asString().isEmpty());
+                        .formatted(status.state(), status.versions(), new DataSize(status.copiedBytes())));
+            } while (status.busy() && status.failure().isEmpty());
         }
-        boolean proved = status.path("state").asString().equals("proved");
+        boolean proved = status.state().equals("proved");
         if (admin.printsJson()) {
-            admin.print(status);
-        } else if (proved
-                && status.path("versions").asLong() + status.path("superseded").asLong() == 0) {
-            admin.print("No objects were found in %s. Check that it is the right bucket."
-                    .formatted(status.path("source").asString()));
+            admin.print(answer);
+        } else if (proved && status.versions() + status.superseded() == 0) {
+            admin.print("No objects were found in %s. Check that it is the right bucket.".formatted(status.source()));
         } else if (proved) {
             admin.print(
                     "Every object of %s has arrived: %d versions with %d bytes. Another %d were deleted or replaced here, or were written back."
-                            .formatted(
-                                    status.path("source").asString(),
-                                    status.path("versions").asLong(),
-                                    status.path("bytes").asLong(),
-                                    status.path("superseded").asLong()));
+                            .formatted(status.source(), status.versions(), status.bytes(), status.superseded()));
         } else {
-            admin.print(("There is no proof. " + status.path("failure").asString()).strip());
-            ReplicationCommand.printFailed(admin, status, status.path("source").asString());
+            admin.print(("There is no proof. " + status.failure()).strip());
+            printFailed(status);
         }
         return proved ? 0 : 1;
     }
@@ -151,9 +159,8 @@ public final class AdoptCommand extends Noun {
     private int awaitEnd(String bucket, String message) throws AdminFailure, InterruptedException {
         try (AdminClient client = admin.client()) {
             while (true) {
-                JsonNode status = client.get("buckets", bucket, "adoption");
-                if (!status.path("failure").asString().isEmpty()
-                        || !status.path("failed").isEmpty()) {
+                ListedAdoption status = client.get(ListedAdoption.class, "buckets", bucket, "adoption");
+                if (!status.failure().isEmpty() || !status.failed().isEmpty()) {
                     status(bucket);
                     return 1;
                 }

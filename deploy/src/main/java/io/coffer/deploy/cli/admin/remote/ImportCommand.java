@@ -10,6 +10,10 @@ import io.coffer.deploy.cli.minio.MinioExport;
 import io.coffer.deploy.cli.minio.MinioImport;
 import io.coffer.deploy.cli.minio.Namesakes;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.gateway.api.admin.key.KeyJson.CreatedKey;
+import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
+import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.api.admin.session.SessionOperations.BrowserSession;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -19,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin import}. It works with a key of the chosen account, which it makes for the purpose and deletes afterwards. */
 @Command(
@@ -30,6 +31,9 @@ import tools.jackson.databind.node.ObjectNode;
         synopsisSubcommandLabel = "COMMAND")
 public final class ImportCommand extends Noun {
     private static final String KEY_DESCRIPTION = "Made by coffer admin import for one run";
+
+    /** The report, as {@code --json} prints it. */
+    record Outcome(Map<String, Integer> taken, List<ImportReport.Remark> changed, List<ImportReport.Remark> notTaken) {}
 
     @Command(
             name = "minio",
@@ -102,26 +106,21 @@ public final class ImportCommand extends Noun {
 
     /** Under the safeguards, a new key of the root would raise an alarm, wait for approval, or only read. So the root uses its own. */
     private StoreClient.Target keyFor(AdminClient client, String account, String region) throws AdminFailure {
-        JsonNode caller = client.get("whoami");
-        if (List.of(
-                        caller.path("account").asString(""),
-                        caller.path("accountId").asString(""))
-                .contains(account)) {
-            if (caller.path("user").asString("").isEmpty()
-                    && caller.path("operator").asString("").equals(OperatorRole.FULL.name())) {
+        Sender caller = client.get(Sender.class, "whoami");
+        if (caller.account().equals(account) || caller.accountId().equals(account)) {
+            if (caller.user().isEmpty() && caller.operator() == OperatorRole.FULL) {
                 return admin.target(region);
             }
-            if (client.get("session").at("/secondFactor/required").asBoolean(false)) {
+            if (client.get(BrowserSession.class, "session").secondFactor().required()) {
                 throw new AdminFailure(
                         "while the second factor is required, only the root imports into its own account: run this with a key of the root, or give another --account");
             }
         }
-        JsonNode key = client.post(Map.of("account", account, "description", KEY_DESCRIPTION), "keys");
-        return admin.target(region)
-                .withKey(key.path("accessKey").asString(), key.path("secretKey").asString());
+        CreatedKey key = client.post(CreatedKey.class, Map.of("account", account, "description", KEY_DESCRIPTION), "keys");
+        return admin.target(region).withKey(key.accessKey(), key.secretKey());
     }
 
-    /** Returns why it broke off; empty if it did not. */
+    /** Runs the import, and returns the reason why it stopped early, or the empty string. */
     private static String run(
             List<MinioExport> exports, StoreClient.Target target, String minioRoot, ImportReport report) {
         try {
@@ -140,22 +139,18 @@ public final class ImportCommand extends Noun {
         }
     }
 
-    /** Also deletes the key of an earlier run that was killed. Nobody knows the secret of such a key any more. */
+    /** Deletes the keys that imports have created, including that of a run that was killed. */
     private static void deleteOwnKeys(AdminClient client, String account) throws AdminFailure {
-        for (JsonNode key : client.list(Map.of("account", account), "keys")) {
-            if (key.path("description").asString("").equals(KEY_DESCRIPTION)) {
-                client.tell("DELETE", "keys", key.path("accessKey").asString());
+        for (ListedKey key : client.list(ListedKey.class, Map.of("account", account), "keys")) {
+            if (key.description().equals(KEY_DESCRIPTION)) {
+                client.tell("DELETE", "keys", key.accessKey());
             }
         }
     }
 
     private void print(ImportReport report) {
         if (admin.printsJson()) {
-            ObjectNode document = JsonMapper.shared().createObjectNode();
-            document.putPOJO("taken", report.taken());
-            document.putPOJO("changed", report.changed());
-            document.putPOJO("notTaken", report.notTaken());
-            admin.print(document);
+            admin.print(new Outcome(report.taken(), report.changed(), report.notTaken()));
             return;
         }
         report.taken().forEach((kind, count) -> admin.print("Taken: " + kind + " (" + count + ")"));

@@ -3,23 +3,31 @@ package io.coffer.deploy.cli.admin.remote;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
 import io.coffer.deploy.cli.admin.shared.PemFile;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.pair.PairRoutes.PairComparison;
+import io.coffer.gateway.api.admin.pair.PairRoutes.PairDifference;
+import io.coffer.gateway.api.admin.pair.PairRoutes.PairDirection;
+import io.coffer.gateway.api.admin.pair.PairRoutes.PairProblem;
+import io.coffer.gateway.api.admin.pair.PairRoutes.PairState;
+import io.coffer.gateway.api.admin.pair.PairRoutes.PairStatus;
+import io.coffer.gateway.api.admin.pair.PairRoutes.StoppedPair;
+import io.coffer.gateway.api.admin.remote.ReplicationRoutes.ComparedVersion;
+import io.coffer.gateway.api.admin.remote.ReplicationRoutes.ListedReplication;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin pair}. */
 @Command(
@@ -27,11 +35,40 @@ import tools.jackson.databind.node.ObjectNode;
         description = "A second cluster that has the same buckets, objects, users and keys.",
         synopsisSubcommandLabel = "COMMAND")
 public final class PairCommand extends Noun {
-    /** The start and the comparison read every identity and bucket. */
+    /** The timeout of the calls that go through every identity and bucket. */
     private static final Duration PATIENCE = Duration.ofHours(1);
 
     /** Further differences are only counted. */
     private static final int MAX_DIFFERENCES = 1000;
+
+    private static final Columns<PairDirection> DIRECTIONS = Columns.of(PairDirection.class)
+            .add("from", PairDirection::from)
+            .add("waiting items", PairDirection::waitingItems)
+            .add("refused items", PairDirection::refusedItems)
+            .add("waiting changes", PairDirection::waitingChanges)
+            .add("copying buckets", PairDirection::copyingBuckets)
+            .add("oldest", PairDirection::oldest);
+    private static final Columns<PairProblem> PROBLEMS = Columns.of(PairProblem.class)
+            .add("from", PairProblem::from)
+            .add("item", PairProblem::item)
+            .add("reason", PairProblem::reason);
+    private static final Columns<PairDifference> DIFFERENCES = Columns.of(PairDifference.class)
+            .add("item", PairDifference::item)
+            .add("difference", PairDifference::difference);
+
+    /**
+     * The result of {@code verify}, as {@code --json} prints it.
+     *
+     * @param items the number of identities and buckets
+     * @param different the number of those that differ or cannot be compared
+     */
+    record Comparison(
+            int items,
+            int different,
+            List<PairDifference> differences,
+            long equalVersions,
+            long differentVersions,
+            long archivedVersions) {}
 
     @Command(
             name = "start",
@@ -113,17 +150,18 @@ public final class PairCommand extends Noun {
     @Command(name = "status", description = "Show what each site has not yet sent, and what is refused.")
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            JsonNode status = client.get("pair");
-            if (!admin.printsJson() && status.path("state").asString().equals("UNPAIRED")) {
+            JsonNode answer = client.get("pair");
+            PairStatus status = Answers.read(PairStatus.class, answer);
+            if (admin.printsJson()) {
+                admin.print(answer);
+            } else if (status.state() == PairState.UNPAIRED) {
                 admin.print("This cluster is not paired.");
-                return 0;
+            } else {
+                admin.print(answer, status.directions(), DIRECTIONS);
+                if (!status.problems().isEmpty()) {
+                    admin.write('\n' + PROBLEMS.format(status.problems()));
+                }
             }
-            Map<String, List<String>> tables = new LinkedHashMap<>();
-            tables.put(
-                    "directions",
-                    List.of("from", "waitingItems", "refusedItems", "waitingChanges", "copyingBuckets", "oldest"));
-            tables.put("problems", List.of("from", "item", "reason"));
-            admin.print(status, tables);
         }
         return 0;
     }
@@ -136,84 +174,68 @@ public final class PairCommand extends Noun {
             @Option(names = "--content", description = "Also read and compare the bytes of all objects.")
                     boolean content)
             throws AdminFailure {
-        ObjectNode result;
+        Comparison result;
         try (AdminClient client = admin.client()) {
             client.waitUpTo(PATIENCE);
-            admin.progress("Comparing identities and settings");
-            result = (ObjectNode) client.post(Map.of(), "pair", "verify");
-            result.put("equalVersions", 0).put("differentVersions", 0).put("archivedVersions", 0);
-            for (JsonNode one : client.list(Map.of(), "replication")) {
-                String destination = one.path("destination").asString();
-                if (RemoteBucket.parse(destination).isPaired()) {
-                    compare(client, one.path("bucket").asString(), destination, content, result);
-                }
-            }
+            result = compare(client, content);
         }
-        long different = result.path("different").asLong();
-        long versions = result.path("differentVersions").asLong();
-        long compared = result.path("equalVersions").asLong()
-                + result.path("archivedVersions").asLong();
+        boolean equal = result.different() + result.differentVersions() == 0;
         if (admin.printsJson()) {
             admin.print(result);
-        } else if (different + versions == 0 && compared == 0) {
+        } else if (equal && result.equalVersions() + result.archivedVersions() == 0) {
             admin.print("%d identities and buckets are equal. No objects were compared, because neither site has any."
-                    .formatted(result.path("items").asLong()));
-        } else if (different + versions == 0) {
+                    .formatted(result.items()));
+        } else if (equal) {
             admin.print("The sites are equal: %d identities and buckets, and %d versions%s.%s"
                     .formatted(
-                            result.path("items").asLong(),
-                            result.path("equalVersions").asLong(),
+                            result.items(),
+                            result.equalVersions(),
                             content ? " with their bytes" : "",
-                            ReplicationCommand.notCompared(
-                                    result.path("archivedVersions").asLong())));
+                            ReplicationCommand.notCompared(result.archivedVersions())));
         } else {
-            admin.print(result.path("differences"), List.of("item", "difference"));
+            admin.write(DIFFERENCES.format(result.differences()));
             admin.print("The sites differ in %d identities and buckets, and in %d versions."
-                    .formatted(different, versions));
+                    .formatted(result.different(), result.differentVersions()));
         }
-        return different + versions == 0 ? 0 : 1;
+        return equal ? 0 : 1;
     }
 
-    private void compare(AdminClient client, String bucket, String destination, boolean content, ObjectNode result)
-            throws AdminFailure {
-        JsonNode sums;
-        ArrayNode differences = result.withArray("differences");
-        try {
-            sums = ReplicationCommand.compare(admin, client, bucket, destination, content);
-        } catch (AdminFailure e) {
-            differences
-                    .addObject()
-                    .put("item", "the objects of " + bucket)
-                    .put("difference", "cannot be compared: " + e.getMessage());
-            result.put("different", result.path("different").asLong() + 1);
-            return;
-        }
-        result.put(
-                "equalVersions",
-                result.path("equalVersions").asLong() + sums.path("equal").asLong());
-        result.put(
-                "archivedVersions",
-                result.path("archivedVersions").asLong() + sums.path("archived").asLong(0));
-        result.put(
-                "differentVersions",
-                result.path("differentVersions").asLong()
-                        + Stream.of("different", "waiting", "onlyAtDestination")
-                                .mapToLong(kind -> sums.path(kind).asLong())
-                                .sum());
-        for (JsonNode finding : sums.path("findings")) {
-            if (differences.size() < MAX_DIFFERENCES) {
-                String detail = finding.path("detail").asString("");
-                differences
-                        .addObject()
-                        .put(
-                                "item",
-                                bucket + '/' + finding.path("key").asString() + " version "
-                                        + finding.path("versionId").asString())
-                        .put(
-                                "difference",
-                                detail.isEmpty() ? "is missing at this site" : "at the other site, " + detail);
+    private Comparison compare(AdminClient client, boolean content) throws AdminFailure {
+        admin.progress("Comparing identities and settings");
+        PairComparison settings = client.post(PairComparison.class, Map.of(), "pair", "verify");
+        List<PairDifference> differences = new ArrayList<>(settings.differences());
+        int different = settings.different();
+        long equalVersions = 0;
+        long differentVersions = 0;
+        long archivedVersions = 0;
+        for (ListedReplication one : client.list(ListedReplication.class, Map.of(), "replication")) {
+            if (!RemoteBucket.parse(one.destination()).isPaired()) {
+                continue;
+            }
+            try {
+                BucketComparison bucket = BucketComparison.run(admin, client, one.bucket(), one.destination(), content);
+                equalVersions += bucket.equal();
+                differentVersions += bucket.different() + bucket.waiting() + bucket.onlyAtDestination();
+                archivedVersions += bucket.archived();
+                for (ComparedVersion version : bucket.findings()) {
+                    if (differences.size() < MAX_DIFFERENCES) {
+                        differences.add(difference(one.bucket(), version));
+                    }
+                }
+            } catch (AdminFailure e) {
+                differences.add(
+                        new PairDifference("the objects of " + one.bucket(), "cannot be compared: " + e.getMessage()));
+                different++;
             }
         }
+        return new Comparison(
+                settings.items(), different, differences, equalVersions, differentVersions, archivedVersions);
+    }
+
+    private static PairDifference difference(String bucket, ComparedVersion version) {
+        return new PairDifference(
+                bucket + '/' + version.key() + " version " + version.versionId(),
+                version.detail().isEmpty() ? "is missing at this site" : "at the other site, " + version.detail());
     }
 
     @Command(
@@ -224,7 +246,7 @@ public final class PairCommand extends Noun {
         try (AdminClient client = admin.client()) {
             client.waitUpTo(PATIENCE);
             JsonNode stopped = Objects.requireNonNull(client.send("DELETE", Map.of(), "pair"));
-            String error = stopped.path("error").asString("");
+            String error = Answers.read(StoppedPair.class, stopped).error();
             if (admin.printsJson()) {
                 admin.print(stopped);
             } else if (!error.isEmpty()) {

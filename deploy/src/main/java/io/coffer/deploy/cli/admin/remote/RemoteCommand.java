@@ -2,11 +2,13 @@ package io.coffer.deploy.cli.admin.remote;
 
 import io.coffer.common.unit.RateText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
 import io.coffer.deploy.cli.admin.shared.PemFile;
-import java.util.List;
+import io.coffer.gateway.api.admin.remote.DestinationRoutes.ListedRemoteBucket;
+import io.coffer.gateway.api.admin.remote.RemoteRoutes.ListedRemote;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -20,6 +22,19 @@ import picocli.CommandLine.Parameters;
         description = "Other S3 stores, for replication, adoption and tiering.",
         synopsisSubcommandLabel = "COMMAND")
 public final class RemoteCommand extends Noun {
+    private static final Columns<ListedRemote> REMOTES = Columns.of(ListedRemote.class)
+            .add("name", ListedRemote::name)
+            .add("endpoint", ListedRemote::endpoint)
+            .add("region", ListedRemote::region)
+            .add("access key", ListedRemote::accessKey)
+            .add("accounts", ListedRemote::accounts)
+            .add("bytes per second", ListedRemote::bytesPerSecond)
+            .add("allow unencrypted", ListedRemote::allowUnencrypted);
+    private static final Columns<ListedRemoteBucket> BUCKETS = Columns.of(ListedRemoteBucket.class)
+            .add("remote", ListedRemoteBucket::remote)
+            .add("bucket", ListedRemoteBucket::bucket)
+            .add("accounts", ListedRemoteBucket::accounts);
+
     /** The options of a remote's definition. */
     static final class Definition {
         @Option(
@@ -92,7 +107,7 @@ public final class RemoteCommand extends Noun {
             }
             try {
                 if (!bandwidth.isEmpty()) {
-                    // Unlike a rate limit, this option has always read Mb as megabytes.
+                    // Unlike a rate limit, this option reads Mb as megabytes.
                     members.put(
                             "bytesPerSecond", RateText.bytes(bandwidth.replaceFirst("(?i)(?<=[kmgt])b(/s)?$", "B")));
                 }
@@ -128,14 +143,12 @@ public final class RemoteCommand extends Noun {
 
     @Command(name = "list", description = "List the remotes.")
     int list() throws AdminFailure {
-        return list(
-                "remotes",
-                List.of("name", "endpoint", "region", "accessKey", "accounts", "bytesPerSecond", "allowUnencrypted"));
+        return list("remotes", REMOTES);
     }
 
     @Command(name = "buckets", description = "List the buckets of remotes that belong to accounts.")
     int buckets() throws AdminFailure {
-        return list("remote-buckets", List.of("remote", "bucket", "accounts"));
+        return list("remote-buckets", BUCKETS);
     }
 
     @Command(

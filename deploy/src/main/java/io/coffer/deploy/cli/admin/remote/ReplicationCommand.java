@@ -2,17 +2,19 @@ package io.coffer.deploy.cli.admin.remote;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.remote.ReplicationRoutes.ComparedVersion;
+import io.coffer.gateway.api.admin.remote.ReplicationRoutes.FailedVersion;
+import io.coffer.gateway.api.admin.remote.ReplicationRoutes.ListedReplication;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin replication}. */
 @Command(
@@ -22,11 +24,23 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ReplicationCommand extends Noun {
     private static final String DESTINATION = "REMOTE/BUCKET, or a bucket of this cluster.";
     private static final String ONLY = DESTINATION + " Default: the only one.";
-    private static final List<String> COLUMNS =
-            List.of("bucket", "destination", "state", "waiting", "oldestSeconds", "failure");
-
-    /** Further findings of a comparison are only counted. */
-    private static final int MAX_FINDINGS = 1000;
+    private static final Columns<ListedReplication> COLUMNS = Columns.of(ListedReplication.class)
+            .add("bucket", ListedReplication::bucket)
+            .add("destination", ListedReplication::destination)
+            .add("state", ListedReplication::state)
+            .add("waiting", ListedReplication::waiting)
+            .add("oldest seconds", ListedReplication::oldestSeconds)
+            .add("failure", ListedReplication::failure);
+    private static final Columns<FailedVersion> FAILED = Columns.of(FailedVersion.class)
+            .add("key", FailedVersion::key)
+            .add("version id", FailedVersion::versionId)
+            .add("since", FailedVersion::since)
+            .add("cause", FailedVersion::cause);
+    private static final Columns<ComparedVersion> FINDINGS = Columns.of(ComparedVersion.class)
+            .add("finding", ComparedVersion::finding)
+            .add("key", ComparedVersion::key)
+            .add("version id", ComparedVersion::versionId)
+            .add("detail", ComparedVersion::detail);
 
     @Command(
             name = "start",
@@ -45,11 +59,10 @@ public final class ReplicationCommand extends Noun {
         if (!admin.printsJson()) {
             admin.print("The replication has begun. 'coffer admin replication status' shows how far it is.");
             try (AdminClient client = admin.client()) {
-                for (JsonNode one : client.list(Map.of(), "buckets", bucket, "replication")) {
-                    if (one.path("destination")
-                            .asString()
-                            .equals(destination.strip().replaceFirst("/$", ""))) {
-                        printTrial(admin, one);
+                for (ListedReplication one :
+                        client.list(ListedReplication.class, Map.of(), "buckets", bucket, "replication")) {
+                    if (one.destination().equals(destination.strip().replaceFirst("/$", ""))) {
+                        printTrial(admin, one.warnings(), one.unchecked());
                     }
                 }
             }
@@ -70,19 +83,16 @@ public final class ReplicationCommand extends Noun {
     int status(@Parameters(paramLabel = "BUCKET", arity = "0..1", defaultValue = "") String bucket)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            ArrayNode all = bucket.isEmpty()
+            JsonNode items = bucket.isEmpty()
                     ? client.list(Map.of(), "replication")
                     : client.list(Map.of(), "buckets", bucket, "replication");
-            admin.print(all, COLUMNS);
-            for (JsonNode one : all) {
+            admin.print(items, COLUMNS);
+            List<ListedReplication> all = Answers.readAll(ListedReplication.class, items);
+            for (ListedReplication one : all) {
                 printFailed(
-                        admin,
-                        one,
-                        one.path("bucket").asString() + " to "
-                                + one.path("destination").asString());
+                        admin, one.bucket() + " to " + one.destination(), one.warnings(), one.failed(), one.moreFailed());
             }
-            if (!admin.printsJson()
-                    && all.valueStream().anyMatch(one -> !one.path("warnings").isEmpty())) {
+            if (!admin.printsJson() && all.stream().anyMatch(one -> !one.warnings().isEmpty())) {
                 admin.print(
                         "\nWarnings stay until the destination is tried again. After a correction, repeat 'coffer admin replication start', or store the rules again.");
             }
@@ -90,22 +100,23 @@ public final class ReplicationCommand extends Noun {
         return 0;
     }
 
-    /** Prints the members {@code warnings} and {@code unchecked} of a status. */
-    static void printTrial(Invocation admin, JsonNode status) {
-        status.path("warnings").forEach(one -> admin.print("Warning: " + one.asString()));
-        status.path("unchecked").forEach(one -> admin.print("Not checked: " + one.asString() + "."));
+    /** Prints the result of the store's test of a new destination. */
+    static void printTrial(Invocation admin, List<String> warnings, List<String> unchecked) {
+        warnings.forEach(one -> admin.print("Warning: " + one));
+        unchecked.forEach(one -> admin.print("Not checked: " + one + "."));
     }
 
-    /** Prints the members {@code warnings}, {@code failed} and {@code moreFailed} of a status. */
-    static void printFailed(Invocation admin, JsonNode status, String of) {
-        if (!admin.printsJson() && !status.path("warnings").isEmpty()) {
-            admin.print("\nWarnings for " + of + ":");
-            status.path("warnings").forEach(one -> admin.print("  " + one.asString()));
+    /** Prints the warnings and the failed versions of a replication or an adoption, unless the output is JSON. */
+    static void printFailed(
+            Invocation admin, String name, List<String> warnings, List<FailedVersion> failed, boolean moreFailed) {
+        if (!admin.printsJson() && !warnings.isEmpty()) {
+            admin.print("\nWarnings for " + name + ":");
+            warnings.forEach(one -> admin.print("  " + one));
         }
-        if (!admin.printsJson() && !status.path("failed").isEmpty()) {
-            admin.print("\n" + (status.path("moreFailed").asBoolean() ? "These and more" : "These") + " versions of "
-                    + of + " have failed, and are tried again:");
-            admin.print(status.path("failed"), List.of("key", "versionId", "since", "cause"));
+        if (!admin.printsJson() && !failed.isEmpty()) {
+            admin.print("\n" + (moreFailed ? "These and more" : "These") + " versions of " + name
+                    + " have failed, and are tried again:");
+            admin.write(FAILED.format(failed));
         }
     }
 
@@ -137,36 +148,28 @@ public final class ReplicationCommand extends Noun {
             @Option(names = "--strict", description = "Also fail for versions that only the destination has.")
                     boolean strict)
             throws AdminFailure {
-        ObjectNode result;
+        BucketComparison result;
         try (AdminClient client = admin.client()) {
-            result = compare(admin, client, bucket, destination, content);
+            result = BucketComparison.run(admin, client, bucket, destination, content);
         }
-        boolean equal =
-                result.path("different").asLong() + result.path("waiting").asLong() == 0
-                        && !(strict && result.path("onlyAtDestination").asLong() > 0);
+        boolean equal = result.different() + result.waiting() == 0 && !(strict && result.onlyAtDestination() > 0);
         if (admin.printsJson()) {
             admin.print(result);
         } else {
-            if (!result.path("findings").isEmpty()) {
-                admin.print(result.path("findings"), List.of("finding", "key", "versionId", "detail"));
+            if (!result.findings().isEmpty()) {
+                admin.write(FINDINGS.format(result.findings()));
             }
             admin.print("Versions: %d equal, %d different, %d waiting to be sent, %d only at the destination."
-                    .formatted(
-                            result.path("equal").asLong(),
-                            result.path("different").asLong(),
-                            result.path("waiting").asLong(),
-                            result.path("onlyAtDestination").asLong()));
-            if (equal && result.path("equal").asLong() + result.path("archived").asLong(0) == 0) {
+                    .formatted(result.equal(), result.different(), result.waiting(), result.onlyAtDestination()));
+            if (equal && result.equal() + result.archived() == 0) {
                 admin.print("Nothing was compared: the bucket has no version that the rules cover.");
                 return 0;
             }
             admin.print(
                     equal
                             ? "The destination has every version that the rules cover"
-                                    + (content
-                                            ? sameBytes(result.path("archived").asLong(0))
-                                            : ".")
-                            : result.path("different").asLong() > 0
+                                    + (content ? sameBytes(result.archived()) : ".")
+                            : result.different() > 0
                                     ? "The sides differ. 'coffer admin replication resync' sends what is missing."
                                     : "The sides are not equal.");
         }
@@ -180,40 +183,5 @@ public final class ReplicationCommand extends Noun {
     /** A further sentence for the result of a comparison; empty if no version is archived. */
     static String notCompared(long archived) {
         return archived == 0 ? "" : " The bytes of the " + archived + " in remote archives were not compared.";
-    }
-
-    /** Compares a whole bucket, and returns the sums with the first findings. */
-    static ObjectNode compare(Invocation admin, AdminClient client, String bucket, String destination, boolean content)
-            throws AdminFailure {
-        ObjectNode sums = JsonMapper.shared()
-                .createObjectNode()
-                .put("equal", 0)
-                .put("bytes", 0)
-                .put("different", 0)
-                .put("waiting", 0)
-                .put("onlyAtDestination", 0);
-        ArrayNode findings = sums.putArray("findings");
-        String after = "";
-        do {
-            Map<String, Object> asked = given("destination", destination, "after", after);
-            asked.put("content", content);
-            JsonNode page = client.post(asked, "buckets", bucket, "replication", "verify");
-            add(sums, "equal", page.path("equal").asLong());
-            add(sums, "bytes", page.path("bytes").asLong());
-            for (JsonNode finding : page.path("findings")) {
-                add(sums, finding.path("finding").asString().replace("only-at-destination", "onlyAtDestination"), 1);
-                if (findings.size() < MAX_FINDINGS
-                        && !finding.path("finding").asString().equals("archived")) {
-                    findings.add(finding);
-                }
-            }
-            admin.progress(bucket + ": " + sums.path("equal").asLong() + " versions are equal so far");
-            after = page.path("next").asString("");
-        } while (!after.isEmpty());
-        return sums;
-    }
-
-    private static void add(ObjectNode sums, String member, long more) {
-        sums.put(member, sums.path(member).asLong(0) + more);
     }
 }

@@ -1,8 +1,9 @@
 package io.coffer.deploy.cli.admin.remote;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.gateway.api.admin.remote.ResidencyRoutes.ListedExit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -17,10 +18,15 @@ public final class ResidencyCommand extends Noun {
             "With --bucket, REMOTE/BUCKET or a bucket of this cluster. With --sites, a remote.";
     private static final String BUCKET = "The bucket whose objects leave.";
     private static final String SITES = "All buckets whose policy names exactly these sites.";
+    private static final Columns<ListedExit> COLUMNS = Columns.of(ListedExit.class)
+            .add("bucket", ListedExit::bucket)
+            .add("sites", ListedExit::sites)
+            .add("destination", ListedExit::destination)
+            .add("allowed", ListedExit::allowed);
 
     @Command(name = "list", description = "List the allowances, and the rules that lack one.")
     int list() throws AdminFailure {
-        return list("residency", List.of("bucket", "sites", "destination", "allowed"));
+        return list("residency", COLUMNS);
     }
 
     @Command(name = "allow", description = "Let objects be replicated out of their sites.")

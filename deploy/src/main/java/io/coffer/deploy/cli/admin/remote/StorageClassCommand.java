@@ -2,9 +2,10 @@ package io.coffer.deploy.cli.admin.remote;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.gateway.api.admin.storage.TierRoutes.ListedTier;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,6 +20,21 @@ import picocli.CommandLine.Parameters;
 public final class StorageClassCommand extends Noun {
 
     private static final String TIERS = "tiers";
+    private static final Columns<ListedTier> COLUMNS = Columns.of(ListedTier.class)
+            .add("name", ListedTier::name)
+            .optional("policy", ListedTier::policy)
+            .optional("place", ListedTier::place)
+            .optional("remote class", ListedTier::remoteClass)
+            .optional("archive", ListedTier::archive)
+            .optional("versioned", ListedTier::versioned)
+            .optional("takes locked", ListedTier::takesLocked)
+            .add("state", ListedTier::state)
+            .bytes("stored", ListedTier::storedBytes)
+            .optional("deleting", ListedTier::deleting)
+            .optional("held objects", ListedTier::heldObjects)
+            .optional("unreadable objects", ListedTier::unreadableObjects)
+            .optional("failing moves", ListedTier::failingMoves)
+            .optional("problem", ListedTier::problem);
 
     @Command(name = "add", description = "Define a storage class by a protection policy or by a place at a remote.")
     int add(
@@ -57,23 +73,7 @@ public final class StorageClassCommand extends Noun {
 
     @Command(name = "list", description = "List the storage classes.")
     int list() throws AdminFailure {
-        return list(
-                TIERS,
-                List.of(
-                        "name",
-                        "policy?",
-                        "place?",
-                        "remoteClass?",
-                        "archive?",
-                        "versioned?",
-                        "takesLocked?",
-                        "state",
-                        "storedBytes",
-                        "deleting?",
-                        "heldObjects?",
-                        "unreadableObjects?",
-                        "failingMoves?",
-                        "problem?"));
+        return list(TIERS, COLUMNS);
     }
 
     @Command(name = "backlog", description = "Count the moves and restores that are waiting.")

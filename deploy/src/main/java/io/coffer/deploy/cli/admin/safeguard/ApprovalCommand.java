@@ -2,15 +2,17 @@ package io.coffer.deploy.cli.admin.safeguard;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.access.safeguard.Approval;
+import io.coffer.gateway.api.admin.safeguard.ApprovalRoutes.ListedApproval;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin approval}. */
 @Command(
@@ -18,16 +20,56 @@ import tools.jackson.databind.node.ObjectNode;
         description = "List, approve and veto the requests for protected acts.",
         synopsisSubcommandLabel = "COMMAND")
 public final class ApprovalCommand extends Noun {
+    private static final Columns<ListedApproval> COLUMNS = Columns.of(ListedApproval.class)
+            .add("id", ListedApproval::id)
+            .add("state", ListedApproval::state)
+            .optional("due", ListedApproval::due)
+            .add("request", one -> one.requester() + " asks to " + one.description() + ": " + one.subject());
+    private static final Columns<Argument> ARGUMENTS =
+            Columns.of(Argument.class).add("argument", Argument::name).add("value", Argument::value);
+
+    private record Argument(String name, String value) {}
+
+    /** The lines that describe a request to a person. */
+    record Lines(
+            String id,
+            Approval.State state,
+            String description,
+            String subject,
+            String operation,
+            String requester,
+            String accessKey,
+            String from,
+            String requested,
+            String due,
+            String expires,
+            List<String> approvedBy,
+            int missingApprovers,
+            String vetoedBy) {
+        Lines(ListedApproval request) {
+            this(
+                    request.id(),
+                    request.state(),
+                    request.description(),
+                    request.subject(),
+                    request.operation(),
+                    request.requester(),
+                    request.accessKey(),
+                    request.from(),
+                    request.requested(),
+                    request.due(),
+                    request.expires(),
+                    request.approvedBy(),
+                    request.missingApprovers(),
+                    request.vetoedBy());
+        }
+    }
 
     @Command(name = "list", aliases = "ls", description = "List the open requests.")
     int list(@Option(names = "--all", description = "Include the latest requests that have ended.") boolean all)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            ArrayNode items = client.list(flag("all", all), "approvals");
-            if (!admin.printsJson()) {
-                items.forEach(item -> ((ObjectNode) item).put("request", summary(item)));
-            }
-            admin.print(items, List.of("id", "state", "due?", "request"));
+            admin.print(client.list(flag("all", all), "approvals"), COLUMNS);
         }
         return 0;
     }
@@ -57,24 +99,18 @@ public final class ApprovalCommand extends Noun {
         return 0;
     }
 
-    private void print(JsonNode request) {
+    private void print(JsonNode answer) {
         if (admin.printsJson()) {
-            admin.print(request);
+            admin.print(answer);
             return;
         }
-        ObjectNode shown = ((ObjectNode) request.deepCopy()).remove(List.of("act", "mayApprove", "mayVeto"));
-        ArrayNode arguments = shown.putArray("arguments");
-        request.path("arguments")
-                .forEachEntry((name, value) ->
-                        arguments.addObject().put("argument", name).set("value", value));
-        admin.print(shown, Map.of("arguments", List.of("argument", "value")));
-    }
-
-    private static String summary(JsonNode request) {
-        return "%s asks to %s: %s"
-                .formatted(
-                        request.path("requester").asString(""),
-                        request.path("description").asString(""),
-                        request.path("subject").asString(""));
+        ListedApproval request = Answers.read(ListedApproval.class, answer);
+        List<Argument> arguments = request.arguments().entrySet().stream()
+                .map(argument -> new Argument(argument.getKey(), argument.getValue()))
+                .toList();
+        admin.print(new Lines(request));
+        if (!arguments.isEmpty()) {
+            admin.write('\n' + ARGUMENTS.format(arguments));
+        }
     }
 }

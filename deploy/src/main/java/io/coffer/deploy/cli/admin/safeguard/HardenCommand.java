@@ -4,6 +4,9 @@ import io.coffer.deploy.cli.admin.bucket.BackupTargetCommand;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.safeguard.HardeningCheck;
+import io.coffer.gateway.feature.hardening.Check;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,7 +53,7 @@ public final class HardenCommand extends Noun {
             if (boundTargets) {
                 client.tell("POST", "backup-target-bounds");
             }
-            JsonNode checks = show(client);
+            List<HardeningCheck> checks = show(client);
             if (!missing(checks).isEmpty()) {
                 noteNeeds(checks);
                 if (!check && !admin.printsJson() && admin.terminal().isPresent()) {
@@ -65,25 +68,25 @@ public final class HardenCommand extends Noun {
         }
     }
 
-    /** Returns the checks. */
-    private JsonNode show(AdminClient client) throws AdminFailure {
-        JsonNode checks = client.list(Map.of(), "hardening");
+    /** Prints the checks, and returns them. */
+    private List<HardeningCheck> show(AdminClient client) throws AdminFailure {
+        JsonNode items = client.list(Map.of(), "hardening");
+        List<HardeningCheck> checks = Answers.readAll(HardeningCheck.class, items);
         if (admin.printsJson()) {
-            admin.print(checks);
+            admin.print(items);
         } else {
             checks.forEach(one -> admin.print(describe(one)));
-            if (checks.valueStream().anyMatch(one -> one.path("id").asString("").equals("backup-targets"))) {
+            if (checks.stream().anyMatch(one -> one.id().equals("backup-targets"))) {
                 BackupTargetCommand.showTargets(admin, client.list(Map.of(), "backup-targets"));
             }
         }
-        if (checks.valueStream()
-                .anyMatch(one -> one.path("id").asString("").equals("operator-keys") && !is(one, "MET"))) {
+        if (checks.stream().anyMatch(one -> one.id().equals("operator-keys") && one.state() != Check.Result.MET)) {
             admin.note("\n" + LIMITED_KEYS);
         }
         return checks;
     }
 
-    private void noteNeeds(JsonNode checks) {
+    private void noteNeeds(List<HardeningCheck> checks) {
         List<String> needs = missing(checks).stream()
                 .filter(NEEDS::containsKey)
                 .map(NEEDS::get)
@@ -95,37 +98,27 @@ public final class HardenCommand extends Noun {
         }
     }
 
-    private static List<String> missing(JsonNode checks) {
-        return checks.valueStream()
-                .filter(one -> is(one, "MISSING"))
-                .map(one -> one.path("id").asString(""))
+    private static List<String> missing(List<HardeningCheck> checks) {
+        return checks.stream()
+                .filter(one -> one.state() == Check.Result.MISSING)
+                .map(HardeningCheck::id)
                 .toList();
     }
 
-    static boolean is(JsonNode check, String state) {
-        return check.path("state").asString("").equals(state);
-    }
-
-    static List<String> names(JsonNode check) {
-        return check.path("names").valueStream().map(JsonNode::asString).toList();
-    }
-
-    static String describe(JsonNode check) {
-        int more = check.path("affected").asInt() - SHOWN_NAMES;
+    static String describe(HardeningCheck check) {
+        int more = check.affected() - SHOWN_NAMES;
         String heading = "%-13s%s"
-                .formatted(
-                        check.path("state").asString().toLowerCase(Locale.ROOT).replace('_', ' '),
-                        check.path("title").asString());
-        return is(check, "MET")
+                .formatted(check.state().name().toLowerCase(Locale.ROOT).replace('_', ' '), check.title());
+        return check.state() == Check.Result.MET
                 ? heading
                 : Stream.of(
                                 heading,
-                                check.path("finding").asString(),
-                                names(check).stream()
+                                check.finding(),
+                                check.names().stream()
                                         .limit(SHOWN_NAMES)
                                         .collect(Collectors.joining(
                                                 ", ", "  ", more > 0 ? " and " + more + " more" : "")),
-                                check.path("remedy").asString())
+                                check.remedy())
                         .filter(line -> !line.isBlank())
                         .map(line -> line.replaceAll("\\p{Cc}", "?"))
                         .collect(Collectors.joining("\n" + " ".repeat(13)));

@@ -11,8 +11,20 @@ import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUser;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownUser;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes.SecondFactorState;
+import io.coffer.gateway.api.admin.monitoring.DiskBackupReport;
+import io.coffer.gateway.api.admin.monitoring.HealthOperations.HealthReport;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes.ShownWindow;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.api.admin.safeguard.HardeningCheck;
+import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes.SafeguardSettings;
 import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.feature.hardening.Check;
+import io.coffer.gateway.feature.health.DiskBackupHealth;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -25,11 +37,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * The questions of {@code coffer admin harden}. Each step reads the store's state and runs ordinary commands, so a run can be interrupted and repeated.
@@ -42,7 +53,7 @@ final class HardenDialogue {
     private final Invocation admin;
     private final AdminClient client;
 
-    /** The answers of the current step by their questions, which are the defaults when it is tried again. */
+    /** The answers given in the current step, by question. They are the defaults when the step is tried again. */
     private final Map<String, String> answers = new HashMap<>();
 
     HardenDialogue(Invocation admin, AdminClient client) {
@@ -56,7 +67,7 @@ final class HardenDialogue {
     }
 
     void run() throws AdminFailure {
-        if (!client.get("whoami").path("operator").asString("").equals(OperatorRole.FULL.name())) {
+        if (client.get(Sender.class, "whoami").operator() != OperatorRole.FULL) {
             admin.print("\nOnly a full operator can change these.");
             return;
         }
@@ -125,8 +136,8 @@ final class HardenDialogue {
     }
 
     private void recoveryKey() throws AdminFailure {
-        boolean shown =
-                !client.get("health").at("/diskBackup/recoveryKey").asString("").equals("UNSHOWN");
+        DiskBackupReport backup = client.get(HealthReport.class, "health").diskBackup();
+        boolean shown = backup == null || backup.recoveryKey() != DiskBackupHealth.Key.UNSHOWN;
         if (!shown || !agrees("Do you have the key that was shown last? Otherwise, a new one replaces it.")) {
             command("recovery-key", "create");
         }
@@ -181,18 +192,18 @@ final class HardenDialogue {
         admin.print("Keep a copy of " + key + " away from this store. No backup can be restored without it.");
     }
 
-    /** The review names only some of the buckets at a time. */
+    /** Sets the missing recovery windows. The check names only some buckets at a time, so it is repeated. */
     private void windows() throws AdminFailure {
         long wanted = Duration.ofDays(Long.parseLong(days())).toSeconds();
         Set<String> done = new HashSet<>();
-        for (List<String> open; !done.containsAll(open = HardenCommand.names(check("recovery-windows"))); ) {
+        for (List<String> open; !done.containsAll(open = namesIn("recovery-windows")); ) {
             for (String bucket : open) {
-                // A longer window is listed because of its shortening, which its present length withdraws.
+                // A longer window is listed only if a shortening is pending. Setting its length again cancels that.
                 client.edit(() -> {
-                    JsonNode window = client.get("buckets", bucket, "window");
-                    long length = Math.max(wanted, window.path("lengthSeconds").asLong());
+                    ShownWindow window = client.get(ShownWindow.class, "buckets", bucket, "window");
+                    long length = Math.max(wanted, window.lengthSeconds());
                     client.replace(
-                            window.path("revision").asString(""),
+                            window.revision(),
                             Map.of("length", Durations.print(Duration.ofSeconds(length))),
                             "buckets",
                             bucket,
@@ -213,15 +224,15 @@ final class HardenDialogue {
                 return String.valueOf(length.toDays());
             }
         } catch (IllegalArgumentException e) {
-            // Refused below, like a part of a day.
+            // The failure below covers this case too.
         }
         throw new AdminFailure("the length must be a number of days, such as 14");
     }
 
-    /** The remedy has a command only if the bound is missing and the cluster can store it. */
+    /** Offers the limit that the check's remedy proposes. It proposes one only if the limit is missing and the cluster can store it. */
     private void longestRetention() throws AdminFailure {
-        JsonNode check = check("longest-retention");
-        Matcher proposal = PROPOSED_RETENTION.matcher(check.path("remedy").asString(""));
+        Matcher proposal = PROPOSED_RETENTION.matcher(
+                check("longest-retention").map(HardeningCheck::remedy).orElse(""));
         if (!proposal.find()) {
             return;
         }
@@ -261,7 +272,7 @@ final class HardenDialogue {
                     this::addOperator);
         }
         if (operatorNames().isEmpty()
-                && !client.get("safeguards").path("approvals").asBoolean()) {
+                && !client.get(SafeguardSettings.class, "safeguards").approvals()) {
             offer(
                     "Set a password for the root? You can then disable a stolen key at once, and still veto.",
                     () -> command("account", "password", "--", AdminScopeCheck.OWN_ACCOUNT));
@@ -282,7 +293,7 @@ final class HardenDialogue {
                 return;
             }
         }
-        if (!client.get(user).path("hasPassword").asBoolean()) {
+        if (!client.get(ShownUser.class, user).hasPassword()) {
             command("user", "password", "--", name);
         }
         if (!isEnrolled(name)) {
@@ -302,22 +313,23 @@ final class HardenDialogue {
                     : e;
         }
         admin.print(name + " is a full operator, and signs in to the console with the account "
-                + client.get("whoami").path("account").asString() + '.');
+                + client.get(Sender.class, "whoami").account() + '.');
     }
 
     private List<String> operatorNames() throws AdminFailure {
-        return client.list(Map.of("operators", "true"), "accounts", AdminScopeCheck.OWN_ACCOUNT, "users")
-                .valueStream()
-                .filter(user -> user.path("enabled").asBoolean())
-                .map(user -> user.path("name").asString())
+        return client
+                .list(ListedUser.class, Map.of("operators", "true"), "accounts", AdminScopeCheck.OWN_ACCOUNT, "users")
+                .stream()
+                .filter(ListedUser::enabled)
+                .map(ListedUser::name)
                 .toList();
     }
 
     /** @param user empty for the root */
     private boolean isEnrolled(String user) throws AdminFailure {
-        return client.getWith(Noun.given("account", AdminScopeCheck.OWN_ACCOUNT, "user", user), "second-factor")
-                .path("enrolled")
-                .asBoolean();
+        Map<String, Object> person = Noun.given("account", AdminScopeCheck.OWN_ACCOUNT, "user", user);
+        return Answers.read(SecondFactorState.class, client.getWith(person, "second-factor"))
+                .enrolled();
     }
 
     private void enrol(String user) throws AdminFailure {
@@ -326,7 +338,7 @@ final class HardenDialogue {
 
     private void safeguards() throws AdminFailure {
         Map<String, Object> rule = new HashMap<>();
-        if (!client.get("safeguards").path("secondFactor").asBoolean() && wantsSecondFactor()) {
+        if (!client.get(SafeguardSettings.class, "safeguards").secondFactor() && wantsSecondFactor()) {
             rule.put("secondFactor", true);
         }
         if (isMissing("approvals")) {
@@ -353,15 +365,14 @@ final class HardenDialogue {
 
     private boolean wantsSecondFactor() throws AdminFailure {
         admin.print("");
-        if (!client.get("second-factor").path("enrolled").asBoolean()) {
+        if (!client.get(SecondFactorState.class, "second-factor").enrolled()) {
             admin.print("The second factor can be required once you have a device yourself.");
             return false;
         }
-        JsonNode keys = check("operator-keys");
-        if (!HardenCommand.is(keys, "MET")) {
-            admin.print(HardenCommand.describe(keys));
-        }
-        List<String> without = HardenCommand.names(check("second-factor"));
+        check("operator-keys")
+                .filter(keys -> keys.state() != Check.Result.MET)
+                .ifPresent(keys -> admin.print(HardenCommand.describe(keys)));
+        List<String> without = namesIn("second-factor");
         if (!without.isEmpty()) {
             admin.warn("these operators have no device, and could then only read: " + String.join(", ", without));
         }
@@ -370,16 +381,19 @@ final class HardenDialogue {
                 "Require the second factor? Programs with an unlimited key of the root or an operator then stop writing.");
     }
 
-    private JsonNode check(String id) throws AdminFailure {
-        return client.list(Map.of(), "hardening")
-                .valueStream()
-                .filter(one -> one.path("id").asString().equals(id))
-                .findFirst()
-                .orElse(MissingNode.getInstance());
+    private Optional<HardeningCheck> check(String id) throws AdminFailure {
+        return client.list(HardeningCheck.class, Map.of(), "hardening").stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst();
+    }
+
+    /** The buckets or people that a check objects to. */
+    private List<String> namesIn(String id) throws AdminFailure {
+        return check(id).map(HardeningCheck::names).orElse(List.of());
     }
 
     private boolean isMissing(String id) throws AdminFailure {
-        return HardenCommand.is(check(id), "MISSING");
+        return check(id).filter(one -> one.state() == Check.Result.MISSING).isPresent();
     }
 
     private void offerFor(String id, String question, Step step) throws AdminFailure {
@@ -421,7 +435,7 @@ final class HardenDialogue {
         return Confirmation.agrees(admin.terminal(), question);
     }
 
-    /** @param usual empty if an answer is needed */
+    /** @param usual the default; empty if an answer is required */
     private String ask(String question, String usual) throws AdminFailure {
         String fallback = answers.getOrDefault(question, usual);
         String answer = admin.terminal()

@@ -4,7 +4,12 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.access.factor.QrCode;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes.EnabledDevice;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes.PendingDevice;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes.RecoveryCodes;
+import io.coffer.gateway.api.admin.identity.SecondFactorRoutes.SecondFactorState;
 import io.coffer.gateway.core.error.RequestError;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -13,7 +18,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin second-factor}. */
 @Command(
@@ -80,18 +84,19 @@ public final class SecondFactorCommand extends Noun {
         return 0;
     }
 
-    private JsonNode enable(AdminClient client, Person person, String code) throws AdminFailure {
+    private RecoveryCodes enable(AdminClient client, Person person, String code) throws AdminFailure {
         if (code.isBlank()) {
             throw new AdminFailure("no code was given, so the device is not enabled");
         }
         Map<String, Object> body = proof(client, person);
         body.put("code", code.strip());
         try {
-            JsonNode enabled = client.sendWith("POST", person.query(), body, PATH, "enable");
-            if (enabled.path("session").isObject()) {
-                admin.sessions().keep(enabled.path("session"));
+            EnabledDevice device =
+                    Answers.read(EnabledDevice.class, client.sendWith("POST", person.query(), body, PATH, "enable"));
+            if (device.session() != null) {
+                admin.sessions().keep(device.session());
             }
-            return ((ObjectNode) enabled).without("session");
+            return new RecoveryCodes(device.recoveryCodes());
         } catch (AdminFailure e) {
             throw e.is(RequestError.APPROVAL_REQUIRED)
                     ? new AdminFailure(
@@ -106,9 +111,10 @@ public final class SecondFactorCommand extends Noun {
     int recoveryCodes(@Mixin Person person, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Replace the recovery codes? The present ones stop working.");
         try (AdminClient client = admin.client()) {
-            printCodes(admin.sessions()
-                    .untilAccepted(() ->
-                            client.sendWith("POST", person.query(), proof(client, person), PATH, "recovery-codes")));
+            JsonNode answer = admin.sessions()
+                    .untilAccepted(
+                            () -> client.sendWith("POST", person.query(), proof(client, person), PATH, "recovery-codes"));
+            printCodes(Answers.read(RecoveryCodes.class, answer));
         }
         return 0;
     }
@@ -131,26 +137,27 @@ public final class SecondFactorCommand extends Noun {
         return 0;
     }
 
-    /** A session is not enough to change one's own device. */
+    /** A request body with a one-time code if the device is the caller's own, because a session is not enough to change that. */
     private Map<String, Object> proof(AdminClient client, Person person) throws AdminFailure {
-        JsonNode state = client.getWith(person.query(), PATH);
-        boolean own = state.path("enrolled").asBoolean()
-                && state.path("serial").equals(client.get(PATH).path("serial"));
+        SecondFactorState state = Answers.read(SecondFactorState.class, client.getWith(person.query(), PATH));
+        boolean own = state.enrolled()
+                && state.serial().equals(client.get(SecondFactorState.class, PATH).serial());
         return given(
                 "oneTimeCode", own ? admin.sessions().code("Code of your present device, or a recovery code") : "");
     }
 
-    private void printDevice(JsonNode device) {
+    private void printDevice(JsonNode answer) {
         if (admin.printsJson()) {
-            admin.print(device);
+            admin.print(answer);
             return;
         }
-        String address = device.path("address").asString();
+        PendingDevice device = Answers.read(PendingDevice.class, answer);
+        String address = device.address();
         if (admin.terminal().isPresent()) {
             admin.print("Scan this code with an authenticator app, or type the seed into it.");
             admin.write(draw(QrCode.modules(address), System.out.charset().equals(StandardCharsets.UTF_8)));
         }
-        admin.print("Seed:    " + device.path("seed").asString() + "\nAddress: " + address);
+        admin.print("Seed:    " + device.seed() + "\nAddress: " + address);
     }
 
     /**
@@ -174,13 +181,13 @@ public final class SecondFactorCommand extends Noun {
         return text.toString();
     }
 
-    private void printCodes(JsonNode answer) {
+    private void printCodes(RecoveryCodes codes) {
         if (admin.printsJson()) {
-            admin.print(answer);
+            admin.print(codes);
             return;
         }
         admin.print(
                 "Each of these recovery codes works once in place of the device. They are not shown again, so keep them away from this host.");
-        answer.path("recoveryCodes").forEach(code -> admin.print("    " + code.asString()));
+        codes.recoveryCodes().forEach(code -> admin.print("    " + code));
     }
 }
