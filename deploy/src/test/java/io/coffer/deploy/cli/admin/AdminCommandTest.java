@@ -222,7 +222,7 @@ final class AdminCommandTest extends AdminCommandFixture {
         environment.remove("COFFER_ROOT_SECRET_KEY");
         Path keys = Files.createDirectories(working.resolve("data/keys"));
         Files.writeString(keys.resolve("root"), "access-key: KEPT\nsecret-key: the-secret\n");
-        answers.put("GET /v1/status", "{\"ready\":true}");
+        answers.put("GET /v1/status", "{\"capacity\":{},\"ready\":true}");
         assertThat(run("status")).as(err.toString()).isZero();
         assertThat(run("status", "--admin", "http://store.example:9001"))
                 .as("another machine's store has other keys")
@@ -240,7 +240,7 @@ final class AdminCommandTest extends AdminCommandFixture {
     void keysMayBeInFilesAsContainersHaveThem() throws IOException {
         Path secret = Files.writeString(working.resolve("secret"), "the-secret\n");
         environment.remove("COFFER_ROOT_SECRET_KEY");
-        answers.put("GET /v1/status", "{\"ready\":true}");
+        answers.put("GET /v1/status", "{\"capacity\":{},\"ready\":true}");
         for (String variable : List.of("COFFER_ROOT_SECRET_KEY_FILE", "MINIO_ROOT_PASSWORD_FILE")) {
             environment.put(variable, secret.toString());
             assertThat(run("status")).as(variable).isZero();
@@ -514,11 +514,11 @@ final class AdminCommandTest extends AdminCommandFixture {
 
     @Test
     void aReasonForNotBeingReadyIsShownOnlyWhenThereIsOne() {
-        answers.put("GET /v1/status", "{\"ready\":true,\"notReady\":\"\"}");
+        answers.put("GET /v1/status", "{\"capacity\":{},\"ready\":true,\"notReady\":\"\"}");
         assertThat(run("status")).isZero();
         assertThat(out.toString()).doesNotContain("not ready");
 
-        answers.put("GET /v1/status", "{\"ready\":false,\"notReady\":\"no leader\"}");
+        answers.put("GET /v1/status", "{\"capacity\":{},\"ready\":false,\"notReady\":\"no leader\"}");
         assertThat(run("status")).isZero();
         assertThat(out.toString()).contains("not ready        no leader");
     }

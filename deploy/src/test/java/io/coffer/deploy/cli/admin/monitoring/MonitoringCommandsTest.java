@@ -49,10 +49,20 @@ final class MonitoringCommandsTest extends AdminCommandFixture {
     @Test
     void theStatusCountsEachWorkingDirectoryOfOneDevice() {
         answers.put("GET /v1/status", """
-                {"nodes":1,"nodesDown":0,"healthyDisks":2,"readOnlyDisks":1,"failedDisks":1,
+                {"nodes":1,"nodesDown":0,"healthyDisks":2,"readOnlyDisks":1,"failedDisks":1,"capacity":{},
                  "tolerance":[{"domain":"disk","present":1,"failures":0,"limitedByMetadata":false,"reason":""}]}""");
         assertThat(run("status")).isZero();
         assertThat(out.toString()).contains("3 of 4 working");
+    }
+
+    /** Release 0.5.0 reports no encryption, and has a kind of alarm that no longer exists. */
+    @Test
+    void theStatusOfThePreviousReleaseIsShown() {
+        answers.put("GET /v1/status", """
+                {"version":"0.5.0","capacity":{},"alarms":[{"kind":"METRICS_EXPOSED","severity":"WARNING"}],
+                 "causes":[{"kind":"METRICS_EXPOSED","severity":"WARNING","subject":"/metrics"}]}""");
+        assertThat(run("status")).isZero();
+        assertThat(out.toString()).contains("WARNING METRICS_EXPOSED: /metrics").doesNotContain("encryption");
     }
 
     @Test
