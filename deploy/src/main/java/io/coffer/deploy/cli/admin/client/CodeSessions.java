@@ -123,10 +123,6 @@ public final class CodeSessions implements SessionSource {
         }
     }
 
-    public void keep(JsonNode issued) {
-        keep(Answers.read(PassedSession.class, issued));
-    }
-
     /** Signs the further calls of this command, and those of later commands, with this session. */
     public void keep(PassedSession issued) {
         store(issued);

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Finds the names that operators use for nodes, hosts and disks. It asks the store for its nodes when the first name is needed.
@@ -26,44 +24,19 @@ public final class HostNames {
     private record Names(String node, String host) {}
 
     private final AdminClient client;
-    private final boolean isWanted;
 
-    /** By the ids and the names of the nodes. */
+    /** The names of each node, under both its id and its name. */
     private final Map<String, Names> known = new HashMap<>();
 
     private boolean hasAsked;
     private List<ListedNode> nodes = List.of();
 
-    private HostNames(AdminClient client, boolean isWanted) {
+    private HostNames(AdminClient client) {
         this.client = client;
-        this.isWanted = isWanted;
     }
 
     public static HostNames of(AdminClient client) {
-        return new HostNames(client, true);
-    }
-
-    /** With {@code --json}, it leaves the items as the API has sent them. */
-    public static HostNames forTables(Invocation admin, AdminClient client) {
-        return new HostNames(client, !admin.printsJson());
-    }
-
-    /** Changes the items, and returns them. */
-    public JsonNode addTo(JsonNode items) {
-        if (!isWanted || items.isEmpty()) {
-            return items;
-        }
-        readNodes();
-        for (JsonNode item : items) {
-            String node = item.path("node").asString(item.path("nodeId").asString(""));
-            Names names = known.getOrDefault(node, new Names(node, node));
-            String path = item.path("path").asString("");
-            ((ObjectNode) item)
-                    .put("node", names.node)
-                    .put("host", names.host)
-                    .put("disk", path.isEmpty() ? item.path("diskId").asString(names.host) : names.host + ":" + path);
-        }
-        return items;
+        return new HostNames(client);
     }
 
     /** The {@linkplain #state(ListedDisk, List) state of a disk} for operators. */

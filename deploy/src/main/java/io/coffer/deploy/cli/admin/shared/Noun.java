@@ -73,15 +73,6 @@ public abstract class Noun implements Callable<Integer> {
         return 0;
     }
 
-    /** Prints a list whose items name nodes. Its columns may also be those that {@link HostNames} adds. */
-    public final int listByHost(String path, List<String> columns) throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            JsonNode items = client.list(Map.of(), path);
-            admin.print(HostNames.forTables(admin, client).addTo(items), columns);
-        }
-        return 0;
-    }
-
     /** Prints a list that may be very long, one page at a time. */
     public final int listPages(Map<String, ?> parameters, List<String> columns, String... path) throws AdminFailure {
         Map<String, Object> paged = new LinkedHashMap<>(parameters);

@@ -1,11 +1,9 @@
 package io.coffer.deploy.cli.admin.shared;
 
-import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
 import io.coffer.gateway.feature.durability.Tolerance;
 import java.util.List;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /** Formats the number of failures that the store tolerates now, in the same words for all commands. */
 public final class ToleranceText {
@@ -20,10 +18,6 @@ public final class ToleranceText {
                 .format(rows);
     }
 
-    public static String table(JsonNode rows) {
-        return table(Answers.readAll(ToleratedFailures.class, rows));
-    }
-
     /** A phrase such as {@code 2 data drives, or 1 system disk, or 1 host}. */
     public static String line(List<ToleratedFailures> rows) {
         return rows.stream()
@@ -35,10 +29,6 @@ public final class ToleranceText {
     /** The name of one of the failure domains of a table. Disks are called data drives if the table also has system disks. */
     public static String name(String domain, List<String> domains) {
         return domain.equals("disk") && domains.contains(Tolerance.SYSTEM_DISK) ? "data drive" : domain;
-    }
-
-    public static String name(String domain, JsonNode rows) {
-        return name(domain, rows.findValuesAsString("domain"));
     }
 
     private static String name(ToleratedFailures row, List<ToleratedFailures> rows) {
