@@ -165,27 +165,28 @@ final class AdminCommandTest extends AdminCommandFixture {
 
     @Test
     void usageHasNamesUnitsAnOrderAndATotal() {
-        answers.put(
-                "GET /v1/usage",
-                "{\"items\":[{\"bucket\":\"a\",\"ownerId\":\"1\",\"owner\":\"ann\",\"objects\":3,\"bytes\":512},"
-                        + "{\"bucket\":\"b\",\"ownerId\":\"2\",\"owner\":\"bob\",\"objects\":1,\"bytes\":2147483648},"
-                        + "{\"bucket\":\"c\",\"ownerId\":\"1\",\"owner\":\"ann\",\"objects\":2,\"bytes\":512}],\"next\":null}");
+        answers.put("GET /v1/usage", """
+                {"items":[
+                  {"bucket":"a","ownerId":"1","owner":"ann","objects":3,"versions":4,"deleteMarkers":1,"uploads":0,"bytes":512},
+                  {"bucket":"b","ownerId":"2","owner":"bob","objects":1,"versions":1,"deleteMarkers":0,"uploads":2,"bytes":2147483648},
+                  {"bucket":"c","ownerId":"1","owner":"ann","objects":2,"versions":2,"deleteMarkers":0,"uploads":3,"bytes":512}],
+                 "next":null}""");
         assertThat(run("usage", "--sort", "size")).isZero();
         assertThat(out.toString().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "BUCKET OWNER OBJECTS VERSIONS DELETE MARKERS UPLOADS BYTES PROTECTION",
-                        "b bob 1 - - - 2.00 GiB -",
-                        "a ann 3 - - - 512 B -",
-                        "c ann 2 - - - 512 B -",
-                        "(all) - 6 0 0 0 2.00 GiB -");
+                        "b bob 1 1 0 2 2.00 GiB -",
+                        "a ann 3 4 1 0 512 B -",
+                        "c ann 2 2 0 3 512 B -",
+                        "(all) - 6 7 1 5 2.00 GiB -");
         out.getBuffer().setLength(0);
         assertThat(run("usage", "--accounts")).isZero();
         assertThat(out.toString().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "OWNER OWNER ID BUCKETS OBJECTS VERSIONS DELETE MARKERS UPLOADS BYTES",
-                        "ann 1 2 5 0 0 0 1.00 KiB",
-                        "bob 2 1 1 0 0 0 2.00 GiB",
-                        "(all) - 3 6 0 0 0 2.00 GiB");
+                        "ann 1 2 5 6 1 3 1.00 KiB",
+                        "bob 2 1 1 1 0 2 2.00 GiB",
+                        "(all) - 3 6 7 1 5 2.00 GiB");
     }
 
     @Test

@@ -81,7 +81,7 @@ final class TypedValuesTest extends AdminCommandFixture {
 
     @Test
     void aRollbackToAnAgeStartsAtTheMomentOfItsPlan() {
-        answers.put("POST /v1/buckets/b/rollback/plan", "{\"bucket\":\"b\",\"missing\":1}");
+        answers.put("POST /v1/buckets/b/rollback/plan", "{\"bucket\":\"b\",\"exactName\":\"b\",\"missing\":1}");
 
         requestsOf("bucket rollback b --to 1h --yes --no-wait");
 

@@ -2,9 +2,11 @@ package io.coffer.deploy.cli.admin.access;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
+import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,18 @@ import picocli.CommandLine.Parameters;
 public final class AccountCommand extends Noun {
     private static final String OWNERSHIP = "ownership";
     private static final String BLOCK = "public-access-block";
+
+    private static final Columns<ListedAccount> COLUMNS = Columns.of(ListedAccount.class)
+            .add("account id", ListedAccount::accountId)
+            .add("name", ListedAccount::name)
+            .optional("email", ListedAccount::email)
+            .add("root", ListedAccount::root)
+            .add("enabled", ListedAccount::enabled)
+            .add("created", ListedAccount::created)
+            .optional("tenant", ListedAccount::tenant)
+            .optionalBytes("stored", ListedAccount::storedBytes)
+            .optionalBytes("quota", ListedAccount::quotaBytes);
+
     private static final List<String> BLOCK_FLAGS =
             List.of("blockPublicAcls", "ignorePublicAcls", "blockPublicPolicy", "restrictPublicBuckets");
 
@@ -53,16 +67,7 @@ public final class AccountCommand extends Noun {
         parameters.putAll(flag("details", details));
         return listPages(
                 parameters,
-                List.of(
-                        "accountId",
-                        "name",
-                        "email?",
-                        "root",
-                        "enabled",
-                        "created",
-                        "tenant?",
-                        "storedBytes?",
-                        "quotaBytes?"),
+                COLUMNS,
                 "accounts");
     }
 

@@ -13,7 +13,7 @@ final class AccountOption {
             description = "An account's id or name. Default: the caller's own.")
     private String account = AdminScopeCheck.OWN_ACCOUNT;
 
-    /** The words that follow a name in a question. */
+    /** The words that name the account in a confirmation question; empty for the caller's own account. */
     String phrase() {
         return account.equals(AdminScopeCheck.OWN_ACCOUNT) ? "" : " of the account " + account;
     }

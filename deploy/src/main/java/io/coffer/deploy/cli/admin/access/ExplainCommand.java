@@ -2,20 +2,31 @@ package io.coffer.deploy.cli.admin.access;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.key.DecidingPolicies.DecidingPolicy;
+import io.coffer.gateway.api.admin.key.RightsOperations.Explanation;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin explain}. */
 @Command(name = "explain", description = "Show whether a request would be allowed, and the deciding policy.")
 public final class ExplainCommand implements Callable<Integer> {
+    private static final Columns<DecidingPolicy> POLICIES = Columns.of(DecidingPolicy.class)
+            .add("kind", DecidingPolicy::kind)
+            .add("name", DecidingPolicy::name)
+            .add("account", DecidingPolicy::account)
+            .add("holder kind", DecidingPolicy::holderKind)
+            .add("holder", DecidingPolicy::holder);
+
     @ParentCommand
     private Invocation admin;
 
@@ -63,9 +74,8 @@ public final class ExplainCommand implements Callable<Integer> {
                 role);
         question.put("context", context);
         try (AdminClient client = admin.client()) {
-            admin.print(
-                    client.post(question, "explain"),
-                    Map.of("policies", List.of("kind", "name", "account", "holderKind", "holder")));
+            JsonNode answer = client.post(question, "explain");
+            admin.print(answer, Answers.read(Explanation.class, answer).policies(), POLICIES);
         }
         return 0;
     }

@@ -1,9 +1,11 @@
 package io.coffer.deploy.cli.admin.access;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUser;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUserGroup;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,6 +18,17 @@ import picocli.CommandLine.Parameters;
         description = "Groups, whose policies apply to their members.",
         synopsisSubcommandLabel = "COMMAND")
 public final class GroupCommand extends Noun {
+    private static final Columns<ListedUserGroup> GROUPS = Columns.of(ListedUserGroup.class)
+            .add("name", ListedUserGroup::name)
+            .add("enabled", ListedUserGroup::enabled)
+            .add("description", ListedUserGroup::description)
+            .add("created", ListedUserGroup::created);
+
+    private static final Columns<ListedUser> MEMBERS = Columns.of(ListedUser.class)
+            .add("name", ListedUser::name)
+            .add("enabled", ListedUser::enabled)
+            .add("created", ListedUser::created);
+
     @Command(name = "create", description = "Create a group.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
@@ -29,7 +42,7 @@ public final class GroupCommand extends Noun {
     @Command(name = "list", description = "List groups.")
     int list(@Mixin AccountOption account, @Mixin PrefixOption prefix) throws AdminFailure {
         return listPages(
-                prefix.and(Map.of()), List.of("name", "enabled", "description", "created"), account.path("groups"));
+                prefix.and(Map.of()), GROUPS, account.path("groups"));
     }
 
     @Command(name = "show", description = "Show a group and its policies.")
@@ -39,7 +52,7 @@ public final class GroupCommand extends Noun {
 
     @Command(name = "members", description = "List the members of a group.")
     int members(@Parameters(paramLabel = "GROUP") String group, @Mixin AccountOption account) throws AdminFailure {
-        return listPages(Map.of(), List.of("name", "enabled", "created"), account.path("groups", group, "members"));
+        return listPages(Map.of(), MEMBERS, account.path("groups", group, "members"));
     }
 
     @Command(name = "add", description = "Add a user to a group.")

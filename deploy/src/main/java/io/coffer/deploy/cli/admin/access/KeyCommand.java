@@ -1,11 +1,19 @@
 package io.coffer.deploy.cli.admin.access;
 
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.TextFile;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownUser;
+import io.coffer.gateway.api.admin.key.KeyJson.CreatedKey;
+import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
+import io.coffer.gateway.api.admin.key.KeyJson.ReportedKey;
+import io.coffer.gateway.api.admin.route.Sender;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +30,29 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code coffer admin key}. */
 @Command(name = "key", description = "The access keys of accounts and users.", synopsisSubcommandLabel = "COMMAND")
 public final class KeyCommand extends Noun {
+    private static final Columns<ListedKey> KEYS = Columns.of(ListedKey.class)
+            .add("access key", ListedKey::accessKey)
+            .add("account id", ListedKey::accountId)
+            .optional("user", ListedKey::user)
+            .optional("name", ListedKey::name)
+            .add("enabled", ListedKey::enabled)
+            .optional("expires", ListedKey::expires)
+            .add("last used", ListedKey::lastUsed)
+            .optional("reach", ListedKey::reach)
+            .optional("buckets", ListedKey::buckets)
+            .optional("description", ListedKey::description);
+
+    private static final Columns<ReportedKey> REPORT = Columns.of(ReportedKey.class)
+            .add("access key", ReportedKey::accessKey)
+            .add("account", ReportedKey::account)
+            .optional("user", ReportedKey::user)
+            .optional("name", ReportedKey::name)
+            .add("findings", ReportedKey::findings)
+            .add("secret made", ReportedKey::secretMade)
+            .add("last used", ReportedKey::lastUsed)
+            .optional("reach", ReportedKey::reach)
+            .optional("buckets", ReportedKey::buckets);
+
     /** The options that both create and change a key. */
     static final class Settings {
         @Option(names = "--name", paramLabel = "NAME", description = "A display name.")
@@ -105,17 +136,18 @@ public final class KeyCommand extends Noun {
         }
         try (AdminClient client = admin.client()) {
             if (own || account.isEmpty()) {
-                JsonNode caller = client.get("whoami");
-                key.putIfAbsent("account", caller.path("accountId").asString(""));
+                Sender caller = client.get(Sender.class, "whoami");
+                key.putIfAbsent("account", caller.accountId());
                 if (own) {
-                    key.put("user", caller.path("user").asString(""));
+                    key.put("user", caller.user());
                 }
             }
             JsonNode made = client.post(key, "keys");
-            if (made.has("warning")) {
-                admin.warn(made.path("warning").asString(""));
+            String warning = Answers.read(CreatedKey.class, made).warning();
+            if (warning != null) {
+                admin.warn(warning);
                 if (!admin.printsJson()) {
-                    ((ObjectNode) made).remove("warning");
+                    made.asObject().remove("warning");
                 }
             }
             if (user != null && hasNoPermission(client, String.valueOf(key.get("account")), user)) {
@@ -130,9 +162,10 @@ public final class KeyCommand extends Noun {
 
     private static boolean hasNoPermission(AdminClient client, String account, String user) {
         return lookUp(client, "accounts", account, "users", user)
-                .filter(shown -> shown.path("operator").asString("").equals("NONE"))
-                .filter(shown -> Stream.of("policies", "inlinePolicies", "groups")
-                        .allMatch(list -> shown.path(list).isEmpty()))
+                .map(answer -> Answers.read(ShownUser.class, answer))
+                .filter(shown -> shown.operator() == OperatorRole.NONE)
+                .filter(shown -> Stream.of(shown.policies(), shown.inlinePolicies(), shown.groups())
+                        .allMatch(List::isEmpty))
                 .isPresent();
     }
 
@@ -149,17 +182,7 @@ public final class KeyCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 given("account", account, "user", user, "users", "true"),
-                List.of(
-                        "accessKey",
-                        "accountId",
-                        "user?",
-                        "name?",
-                        "enabled",
-                        "expires?",
-                        "lastUsed",
-                        "reach?",
-                        "buckets?",
-                        "description?"),
+                KEYS,
                 "keys");
     }
 
@@ -172,8 +195,9 @@ public final class KeyCommand extends Noun {
     int set(@Parameters(paramLabel = "ID") String accessKey, @Mixin Settings settings) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             if (client.send("PATCH", settings.given(), "keys", accessKey) instanceof ObjectNode changed) {
-                Optional.ofNullable(changed.remove("warning")).ifPresent(warning -> admin.warn(warning.asString("")));
-                admin.print(changed);
+                Optional.ofNullable(Answers.read(ListedKey.class, changed).warning())
+                        .ifPresent(admin::warn);
+                admin.print(changed.without("warning"));
             }
         }
         return 0;
@@ -218,16 +242,7 @@ public final class KeyCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 given("account", account, "unusedFor", unusedFor, "olderThan", olderThan),
-                List.of(
-                        "accessKey",
-                        "account",
-                        "user?",
-                        "name?",
-                        "findings",
-                        "secretMade",
-                        "lastUsed",
-                        "reach?",
-                        "buckets?"),
+                REPORT,
                 "key-report");
     }
 

@@ -2,10 +2,13 @@ package io.coffer.deploy.cli.admin.access;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.TextFile;
-import java.util.List;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.identity.EntityJson.CheckedPolicy;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedPolicy;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -15,7 +18,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin policy}. */
 @Command(
@@ -25,7 +27,12 @@ import tools.jackson.databind.JsonNode;
 public final class PolicyCommand extends Noun {
     private static final String INLINE = "inline-policies";
 
-    /** Whom a policy is attached to. */
+    private static final Columns<ListedPolicy> COLUMNS = Columns.of(ListedPolicy.class)
+            .add("name", ListedPolicy::name)
+            .add("arn", ListedPolicy::arn)
+            .add("description", ListedPolicy::description);
+
+    /** The user, group or role that a policy is attached to. */
     static final class Holder {
         @Option(names = "--user", paramLabel = "NAME", required = true)
         private @Nullable String user;
@@ -67,12 +74,12 @@ public final class PolicyCommand extends Noun {
             @Option(names = "--trust", description = "Check it as a role's trust policy.") boolean trust)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            JsonNode result = Objects.requireNonNull(client.send(
-                    "POST", Map.of("document", TextFile.read(file, "policy"), "trust", trust), "policies", "check"));
-            if (!result.path("valid").asBoolean()) {
-                throw new AdminFailure(result.path("fault").asString());
+            Map<String, ?> question = Map.of("document", TextFile.read(file, "policy"), "trust", trust);
+            CheckedPolicy result = Answers.read(CheckedPolicy.class, client.post(question, "policies", "check"));
+            if (!result.valid()) {
+                throw new AdminFailure(result.fault());
             }
-            result.path("hints").forEach(hint -> admin.warn(hint.asString()));
+            result.hints().forEach(admin::warn);
         }
         return 0;
     }
@@ -107,7 +114,7 @@ public final class PolicyCommand extends Noun {
             @Option(names = "--built-in", description = "List the built-in policies.") boolean builtIn)
             throws AdminFailure {
         return listPages(
-                prefix.and(flag("builtIn", builtIn)), List.of("name", "arn", "description"), account.path("policies"));
+                prefix.and(flag("builtIn", builtIn)), COLUMNS, account.path("policies"));
     }
 
     @Command(name = "show", description = "Show a policy with its document.")

@@ -1,10 +1,11 @@
 package io.coffer.deploy.cli.admin.access;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.TextFile;
-import java.util.List;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedRole;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,6 +18,12 @@ import picocli.CommandLine.Parameters;
         description = "Roles, which grant rights for the duration of a session.",
         synopsisSubcommandLabel = "COMMAND")
 public final class RoleCommand extends Noun {
+    private static final Columns<ListedRole> COLUMNS = Columns.of(ListedRole.class)
+            .add("name", ListedRole::name)
+            .add("max session seconds", ListedRole::maxSessionSeconds)
+            .add("description", ListedRole::description)
+            .add("created", ListedRole::created);
+
     @Command(name = "create", description = "Create a role.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
@@ -47,7 +54,7 @@ public final class RoleCommand extends Noun {
     int list(@Mixin AccountOption account, @Mixin PrefixOption prefix) throws AdminFailure {
         return listPages(
                 prefix.and(Map.of()),
-                List.of("name", "maxSessionSeconds", "description", "created"),
+                COLUMNS,
                 account.path("roles"));
     }
 

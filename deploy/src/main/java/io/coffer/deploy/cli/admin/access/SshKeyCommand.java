@@ -2,10 +2,11 @@ package io.coffer.deploy.cli.admin.access;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.TextFile;
-import java.util.List;
+import io.coffer.gateway.api.admin.identity.SshKeyRoutes.ListedSshKey;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,6 +18,13 @@ import picocli.CommandLine.Parameters;
         description = "The public keys with which users log in to SFTP.",
         synopsisSubcommandLabel = "COMMAND")
 public final class SshKeyCommand extends Noun {
+    private static final Columns<ListedSshKey> COLUMNS = Columns.of(ListedSshKey.class)
+            .add("id", ListedSshKey::id)
+            .add("fingerprint", ListedSshKey::fingerprint)
+            .add("comment", ListedSshKey::comment)
+            .add("enabled", ListedSshKey::enabled)
+            .add("created", ListedSshKey::created);
+
     @Command(name = "add", description = "Give a user a public key.")
     int add(
             @Parameters(paramLabel = "USER") String user,
@@ -37,7 +45,7 @@ public final class SshKeyCommand extends Noun {
         try (AdminClient client = admin.client()) {
             admin.print(
                     client.list(Map.of(), account.path("users", user, "ssh-keys")),
-                    List.of("id", "fingerprint", "comment", "enabled", "created"));
+                    COLUMNS);
         }
         return 0;
     }

@@ -1,9 +1,10 @@
 package io.coffer.deploy.cli.admin.access;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.gateway.api.admin.account.TenantOperations.ListedTenant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,6 +16,15 @@ import picocli.CommandLine.Parameters;
         description = "Tenants: sets of accounts with their own administrators.",
         synopsisSubcommandLabel = "COMMAND")
 public final class TenantCommand extends Noun {
+    private static final Columns<ListedTenant> COLUMNS = Columns.of(ListedTenant.class)
+            .add("name", ListedTenant::name)
+            .add("description", ListedTenant::description)
+            .add("enabled", ListedTenant::enabled)
+            .add("created", ListedTenant::created)
+            .optional("accounts", ListedTenant::accounts)
+            .optionalBytes("stored", ListedTenant::storedBytes)
+            .optionalBytes("quota", ListedTenant::quotaBytes);
+
     @Command(name = "create", description = "Create a tenant.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
@@ -29,7 +39,7 @@ public final class TenantCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 flag("details", details),
-                List.of("name", "description", "enabled", "created", "accounts?", "storedBytes?", "quotaBytes?"),
+                COLUMNS,
                 "tenants");
     }
 

@@ -1,11 +1,13 @@
 package io.coffer.deploy.cli.admin.access;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
+import io.coffer.gateway.api.admin.identity.EntityJson.FoundUser;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUser;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,6 +17,21 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin user}. */
 @Command(name = "user", description = "The users of an account.", synopsisSubcommandLabel = "COMMAND")
 public final class UserCommand extends Noun {
+    private static final Columns<ListedUser> USERS = Columns.of(ListedUser.class)
+            .add("name", ListedUser::name)
+            .add("enabled", ListedUser::enabled)
+            .add("operator", ListedUser::operator)
+            .add("has password", ListedUser::hasPassword)
+            .add("created", ListedUser::created)
+            .optional("last sign in", ListedUser::lastSignIn);
+
+    private static final Columns<FoundUser> FOUND_USERS = Columns.of(FoundUser.class)
+            .add("name", FoundUser::name)
+            .add("account", FoundUser::account)
+            .add("tenant", FoundUser::tenant)
+            .add("enabled", FoundUser::enabled)
+            .add("operator", FoundUser::operator);
+
     @Command(name = "create", description = "Create a user without any rights.")
     int create(
             @Parameters(paramLabel = "NAME") String name,
@@ -33,7 +50,7 @@ public final class UserCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 prefix.and(flag("operators", operators)),
-                List.of("name", "enabled", "operator", "hasPassword", "created", "lastSignIn?"),
+                USERS,
                 account.path("users"));
     }
 
@@ -50,7 +67,7 @@ public final class UserCommand extends Noun {
             throws AdminFailure {
         Map<String, Object> parameters = prefix.and(given("tenant", tenant));
         parameters.putAll(flag("operators", operators));
-        return listPages(parameters, List.of("name", "account", "tenant", "enabled", "operator"), "users");
+        return listPages(parameters, FOUND_USERS, "users");
     }
 
     @Command(name = "show", description = "Show a user and its policies.")

@@ -1,22 +1,30 @@
 package io.coffer.deploy.cli.admin.attack;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.bucket.RollbackPlan;
 import io.coffer.deploy.cli.admin.bucket.RollbackWatch;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.quota.ListedQuota;
+import io.coffer.gateway.api.admin.recovery.LossRoutes.ListedLosses;
+import io.coffer.gateway.api.admin.recovery.RollbackRoutes;
+import io.coffer.gateway.api.admin.recovery.RollbackRoutes.RollbackStatus;
+import io.coffer.gateway.api.admin.recovery.TimelineRoutes.AcknowledgedAlarms;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes.ShownWindow;
 import io.coffer.gateway.feature.health.fitness.TargetFitness;
 import java.io.File;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /** A bucket with unusual losses, and the steps that bring it back into service. */
 final class AttackedBucket {
@@ -24,7 +32,7 @@ final class AttackedBucket {
 
     private final Invocation admin;
     private final AdminClient client;
-    private final JsonNode losses;
+    private final ListedLosses losses;
     private final String name;
     private final Instant moment;
     private final boolean isChosen;
@@ -35,22 +43,27 @@ final class AttackedBucket {
     /** The start of the last rollback before the plan; empty if there was none. */
     private String rollbackBeforePlan = "";
 
-    /** Its item after the rollback, which names the senders that have appeared since the plan. */
-    private JsonNode latest;
+    /** The losses as they were last read. After the rollback, they name the senders that have appeared since the plan. */
+    private ListedLosses latest;
 
     /**
-     * @param losses an item of the route ListUnusualLosses
-     * @param chosen replaces the moment of the alarm; null for none
+     * The plan for a bucket in the output with {@code --json}. A bucket that is already restored has neither a rollback nor a problem.
+     *
+     * @param problem the reason why no rollback could be planned
      */
-    AttackedBucket(Invocation admin, AdminClient client, JsonNode losses, @Nullable String chosen) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Plan(String bucket, RollbackRoutes.@Nullable RollbackPlan rollback, @Nullable String problem) {}
+
+    /** @param chosen replaces the moment of the alarm; null for none */
+    AttackedBucket(Invocation admin, AdminClient client, ListedLosses losses, @Nullable String chosen) {
         this.admin = admin;
         this.client = client;
         this.losses = losses;
         this.latest = losses;
-        this.name = losses.path("bucket").asString();
+        this.name = losses.bucket();
         this.isChosen = chosen != null;
         this.moment =
-                Instant.parse(chosen != null ? chosen : losses.path("before").asString());
+                Instant.parse(chosen != null ? chosen : losses.before());
     }
 
     String name() {
@@ -67,7 +80,7 @@ final class AttackedBucket {
 
     /** Whether a rollback or other losses put the moment of its alarm in doubt. */
     boolean needsChosenMoment() {
-        return losses.path("state").asString().equals("needs-moment");
+        return losses.state().equals("needs-moment");
     }
 
     /** Whether it was back at the moment before this command. A second rollback would remove the backups that have arrived since. */
@@ -75,30 +88,29 @@ final class AttackedBucket {
         return isRestored(losses);
     }
 
-    private static boolean isRestored(JsonNode item) {
-        return item.path("state").asString().equals("restored");
+    private static boolean isRestored(ListedLosses item) {
+        return item.state().equals("restored");
     }
 
     boolean wasAcknowledged() {
-        return losses.path("acknowledged").asBoolean();
+        return losses.acknowledged();
     }
 
     List<String> keys() {
-        return texts("enabledKeys");
+        return texts(ListedLosses::enabledKeys);
     }
 
     List<String> logins() {
-        return texts("logins");
+        return texts(ListedLosses::logins);
     }
 
     List<String> otherSenders() {
-        return texts("otherSenders");
+        return texts(ListedLosses::otherSenders);
     }
 
-    private List<String> texts(String member) {
+    private List<String> texts(Function<ListedLosses, List<String>> member) {
         return Stream.of(losses, latest)
-                .flatMap(item -> item.path(member).valueStream())
-                .map(JsonNode::asString)
+                .flatMap(item -> member.apply(item).stream())
                 .distinct()
                 .toList();
     }
@@ -112,17 +124,16 @@ final class AttackedBucket {
         latest = listed(queryOfRepair())
                 .findFirst()
                 .orElseThrow(() -> new AdminFailure("the store no longer lists the losses of the bucket"));
-        Stream<String> named = latest.path("enabledKeys").valueStream().map(JsonNode::asString);
-        Stream<String> others = latest.path("otherSenders").valueStream().map(JsonNode::asString);
-        return Stream.concat(named, others.filter(isWanted)).toList();
+        return Stream.concat(latest.enabledKeys().stream(), latest.otherSenders().stream().filter(isWanted))
+                .toList();
     }
 
     boolean isTarget() {
-        return !losses.path("program").asString().isEmpty();
+        return !losses.program().isEmpty();
     }
 
     private String exactName() {
-        return losses.path("exactName").asString();
+        return losses.exactName();
     }
 
     private Map<String, Object> order() {
@@ -130,8 +141,8 @@ final class AttackedBucket {
     }
 
     /** Prints the plan unless the output is JSON, and returns it. */
-    ObjectNode plan(Steps steps) {
-        ObjectNode plan = JsonNodeFactory.instance.objectNode().put("bucket", name);
+    Plan plan(Steps steps) {
+        Plan plan = new Plan(name, null, null);
         if (wasRestored()) {
             steps.tell("The bucket " + name + " has already been rolled back.");
         } else {
@@ -141,16 +152,15 @@ final class AttackedBucket {
                 }
                 rollbackBeforePlan = readLastRollback();
                 RollbackPlan rollback = RollbackPlan.ask(admin, client, exactName(), order());
-                plan.set("rollback", rollback.json());
+                plan = new Plan(name, rollback.total(), null);
                 if (!admin.printsJson()) {
                     rollback.print(admin, moment.toString(), null);
                 }
             } catch (AdminFailure e) {
                 planFailure = e;
-                plan.put("problem", e.getMessage());
                 steps.tell("The bucket %s cannot be rolled back, so it %s: %s\n"
                         .formatted(name, isTarget() ? "gets no new key" : "stays as it is", e.getMessage()));
-                return plan;
+                return new Plan(name, null, e.getMessage());
             }
         }
         if (isTarget()) {
@@ -169,7 +179,7 @@ final class AttackedBucket {
     }
 
     private AdminFailure momentInDoubt() {
-        List<String> moments = texts("moments");
+        List<String> moments = texts(ListedLosses::moments);
         return new AdminFailure(
                 "it has had a rollback or several alarms, so the moment of its alarm may undo a repair or keep a thief's data. "
                         + (moments.isEmpty()
@@ -183,11 +193,11 @@ final class AttackedBucket {
     }
 
     private long quota() {
-        return losses.path("quotaBytes").asLong();
+        return losses.quotaBytes();
     }
 
     private long raisedQuota() {
-        return losses.path("raisedQuotaBytes").asLong();
+        return losses.raisedQuotaBytes();
     }
 
     /** Returns whether all objects are back. */
@@ -206,7 +216,7 @@ final class AttackedBucket {
                     "its plan is out of date, because another rollback or further losses have followed it");
         }
         RollbackWatch watch = new RollbackWatch(admin, client);
-        JsonNode status = watch.await(startRollback());
+        RollbackStatus status = watch.await(startRollback());
         if (!admin.printsJson()) {
             admin.print("");
             watch.printResult(status);
@@ -222,20 +232,23 @@ final class AttackedBucket {
                 : "";
     }
 
-    /** The plan may have waited for its confirmation while somebody else repaired the bucket and new backups arrived. */
-    private boolean isAsPlanned(JsonNode item) {
-        return item.path("state").equals(losses.path("state"))
-                && (isChosen || item.path("before").equals(losses.path("before")));
+    /** Whether the losses are still those of the plan. While it waited for its confirmation, somebody else may have repaired the bucket. */
+    private boolean isAsPlanned(ListedLosses item) {
+        return item.state().equals(losses.state())
+                && (isChosen || item.before().equals(losses.before()));
     }
 
-    /** Refuses a running one, because it can end, and new backups can follow it, while the plan waits for its confirmation. */
+    /**
+     * Returns the start of the last rollback; empty if there was none. A running rollback is refused, because it can end, and new backups can follow
+     * it, while the plan waits for its confirmation.
+     */
     private String readLastRollback() throws AdminFailure {
         try {
-            JsonNode last = client.get("buckets", exactName(), "rollback");
+            RollbackStatus last = client.get(RollbackStatus.class, "buckets", exactName(), "rollback");
             if (RollbackWatch.isRunning(last)) {
                 throw rollbackRunning();
             }
-            return last.path("started").asString("");
+            return last.started();
         } catch (AdminFailure e) {
             if (!e.code().equals("NoSuchRollback")) {
                 throw e;
@@ -260,21 +273,22 @@ final class AttackedBucket {
                 ROLLBACK_RUNNING);
     }
 
-    /** The acknowledgement would also end the alarm about a shortening. */
+    /** Cancels a pending shortening of the recovery window. The acknowledgement would otherwise end its alarm while it is still pending. */
     private String keepWindow() throws AdminFailure {
-        if (client.get("buckets", name, "window")
-                .path("nextLengthFrom")
-                .asString("")
-                .isEmpty()) {
+        if (readWindow().nextLengthFrom().isEmpty()) {
             return "";
         }
         client.edit(() -> {
-            JsonNode window = client.get("buckets", name, "window");
+            ShownWindow window = readWindow();
             Map<String, String> same =
-                    Map.of("length", window.path("lengthSeconds").asLong() + "s");
-            client.replace(window.path("revision").asString(""), same, "buckets", name, "window");
+                    Map.of("length", window.lengthSeconds() + "s");
+            client.replace(window.revision(), same, "buckets", name, "window");
         });
         return "The shortening of the recovery window of " + name + " is cancelled.";
+    }
+
+    private ShownWindow readWindow() throws AdminFailure {
+        return client.get(ShownWindow.class, "buckets", name, "window");
     }
 
     /** Gives a backup target room and a new key, and returns whether that has succeeded. */
@@ -285,14 +299,14 @@ final class AttackedBucket {
                         && steps.take("check the quota of " + name, this::checkRoom));
     }
 
-    /** Full disks limit the rise of the quota, and the thief may have written more since the plan. */
+    /** Warns if the quota is still nearly full. Full disks limit its rise, and the thief may have written more since the plan. */
     private String checkRoom() throws AdminFailure {
         if (quota() == 0) {
             return "";
         }
-        JsonNode present = client.get("buckets", name, "quota");
-        long limit = present.path("bytes").asLong(0);
-        long used = present.path("usedBytes").asLong(0);
+        ListedQuota present = client.get(ListedQuota.class, "buckets", name, "quota");
+        long limit = Objects.requireNonNullElse(present.bytes(), 0L);
+        long used = present.usedBytes();
         if (limit > 0 && 100.0 * used / limit >= TargetFitness.NEARLY_FULL_PERCENT) {
             admin.warn(("%s still uses %s of its quota of %s, so new backups may fail."
                             + " Add disks if 'coffer admin status' shows little free space, and raise the quota with 'coffer admin quota set %1$s --bytes SIZE'")
@@ -320,8 +334,8 @@ final class AttackedBucket {
         return new TargetKeys(admin, client, directory)
                 .give(
                         name,
-                        losses.path("ownerId").asString(),
-                        losses.path("program").asString());
+                        losses.ownerId(),
+                        losses.program());
     }
 
     /** Returns whether it is still restored. An acknowledgement would otherwise hide the later losses. */
@@ -336,7 +350,10 @@ final class AttackedBucket {
         });
     }
 
-    /** An earlier acknowledgement does not cover the losses of the rollback. A second one must not either, or a thief could hide losses by it. */
+    /**
+     * Acknowledges an open alarm. If it was acknowledged earlier, the rollback's own losses may raise it again. A second acknowledgement must not
+     * cover those, because a thief could hide losses in the same way.
+     */
     void acknowledge(Steps steps) throws InterruptedException {
         steps.take("acknowledge the alarm of " + name, () -> {
             if (!hasOpenAlarm()) {
@@ -345,9 +362,10 @@ final class AttackedBucket {
                                 .formatted(name)
                         : "";
             }
-            JsonNode alarms = client.post(Map.of(), "buckets", exactName(), "acknowledge");
+            AcknowledgedAlarms alarms = Answers.read(
+                    AcknowledgedAlarms.class, client.post(Map.of(), "buckets", exactName(), "acknowledge"));
             return "The alarm of %s is acknowledged, and ends at %s."
-                    .formatted(name, alarms.path("end").asString());
+                    .formatted(name, alarms.end());
         });
     }
 
@@ -356,13 +374,12 @@ final class AttackedBucket {
     }
 
     private boolean hasOpenAlarm() throws AdminFailure {
-        return listed(Map.of()).anyMatch(one -> !one.path("acknowledged").asBoolean());
+        return listed(Map.of()).anyMatch(one -> !one.acknowledged());
     }
 
-    /** Its present item of the route. */
-    private Stream<JsonNode> listed(Map<String, String> query) throws AdminFailure {
-        return client.list(query, "unusual-losses")
-                .valueStream()
-                .filter(one -> one.path("exactName").asString().equals(exactName()));
+    /** Reads the losses of this bucket again. The result is empty if the store no longer lists them. */
+    private Stream<ListedLosses> listed(Map<String, String> query) throws AdminFailure {
+        return client.list(ListedLosses.class, query, "unusual-losses").stream()
+                .filter(one -> one.exactName().equals(exactName()));
     }
 }

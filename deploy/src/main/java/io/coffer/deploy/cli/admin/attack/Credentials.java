@@ -4,8 +4,19 @@ import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
+import io.coffer.gateway.api.admin.identity.EntityJson.FoundUser;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedPolicy;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedRole;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUser;
+import io.coffer.gateway.api.admin.identity.EntityJson.ListedUserGroup;
+import io.coffer.gateway.api.admin.identity.EntityJson.ShownUser;
+import io.coffer.gateway.api.admin.identity.SshKeyRoutes.ListedSshKey;
+import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.safeguard.ApprovalRoutes.ListedApproval;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,12 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /** The credentials that a thief has or may have created, and the calls that end them. Only SSH keys are deleted. It also finds the identities that the thief may have changed. */
 final class Credentials {
-    /** A stolen session may have been in use for so long before the losses. */
+    /** The longest life of a session. A stolen one may have created credentials so long before the losses. */
     private static final Duration LONGEST_SESSION = Duration.ofHours(36);
 
     private static final int NAMED_EARLIER = 10;
@@ -59,6 +68,9 @@ final class Credentials {
         }
     }
 
+    /** The members that the list of all users and the list of an account's users have in common. */
+    private record User(String name, boolean enabled, String created, String changed) {}
+
     /** @param ownKey the key of this command, which stays enabled */
     Credentials(AdminClient client, String ownKey) {
         this.client = client;
@@ -67,20 +79,18 @@ final class Credentials {
 
     /** Adds the sessions and the open requests of an operator. */
     void addOperator(String name) throws AdminFailure {
-        String arn = client.get("accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name)
-                .path("arn")
-                .asString();
+        String arn = client.get(ShownUser.class, "accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name).arn();
         operators.add(arn);
         calls.put(
                 "end the sessions of " + name,
                 Call.post("accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name, "revoke-sessions"));
-        for (JsonNode request : client.list(Map.of(), "approvals")) {
-            if (text(request, "requester").equals(arn)
-                    && request.path("mayVeto").asBoolean()) {
+        for (ListedApproval request : client.list(ListedApproval.class, Map.of(), "approvals")) {
+            if (request.requester().equals(arn)
+                    && request.mayVeto()) {
                 calls.put(
                         "veto the request %s to %s (%s)"
-                                .formatted(text(request, "id"), text(request, "description"), text(request, "subject")),
-                        Call.post("approvals", text(request, "id"), "veto"));
+                                .formatted(request.id(), request.description(), request.subject()),
+                        Call.post("approvals", request.id(), "veto"));
             }
         }
     }
@@ -88,36 +98,39 @@ final class Credentials {
     /** Adds the accounts, users and keys that are newer than a moment. The store does not record their creators. */
     void addNewerThan(Instant moment) throws AdminFailure {
         suspect.merge(EVERYWHERE, moment, Credentials::earlierOf);
-        List<JsonNode> accounts = new ArrayList<>();
-        eachEnabled(Map.of(), List.of("accounts"), account -> {
-            if (account.path("root").asBoolean() || !isSince(moment, text(account, "created"))) {
+        List<ListedAccount> accounts = new ArrayList<>();
+        for (ListedAccount account : client.list(ListedAccount.class, LONG_PAGES, "accounts")) {
+            if (!account.enabled()) {
+                continue;
+            }
+            if (account.root() || !isSince(moment, account.created())) {
                 accounts.add(account);
             }
-            if (!account.path("root").asBoolean()) {
-                String name = "the account " + text(account, "name");
-                addIfNew(moment, account, name, Call.post("accounts", text(account, "accountId"), "disable"));
+            if (!account.root()) {
+                Call disabling = Call.post("accounts", account.accountId(), "disable");
+                addIfNew(moment, time(account.created()), "the account " + account.name(), disabling);
             }
-        });
-        for (JsonNode user : client.list(LONG_PAGES, "users")) {
-            addUser(moment, text(user, "account"), user);
         }
-        for (JsonNode account : accounts) {
-            addRights(moment, text(account, "accountId"), text(account, "name"));
+        for (FoundUser user : client.list(FoundUser.class, LONG_PAGES, "users")) {
+            addUser(moment, user.account(), new User(user.name(), user.enabled(), user.created(), user.changed()));
         }
-        eachEnabled(Map.of("users", "true"), List.of("keys"), key -> addKeyIfNew(moment, key));
+        for (ListedAccount account : accounts) {
+            addRights(moment, account.accountId(), account.name());
+        }
+        eachEnabledKey(Map.of("users", "true"), key -> addKeyIfNew(moment, key));
     }
 
-    /** The same for one account, without its operators, whose credentials only an operator can create. */
+    /** Adds the users and keys of one account that are newer than a moment. Operators are left out, because only an operator can create their credentials. */
     private void addNewerThan(Instant moment, String accountId) throws AdminFailure {
         suspect.merge(accountId, moment, Credentials::earlierOf);
-        String account = text(client.get("accounts", accountId), "name");
-        for (JsonNode user : client.list(LONG_PAGES, "accounts", accountId, "users")) {
-            if (text(user, "operator").equals(OperatorRole.NONE.name())) {
-                addUser(moment, account, user);
+        String account = client.get(ListedAccount.class, "accounts", accountId).name();
+        for (ListedUser user : client.list(ListedUser.class, LONG_PAGES, "accounts", accountId, "users")) {
+            if (user.operator() == OperatorRole.NONE) {
+                addUser(moment, account, new User(user.name(), user.enabled(), user.created(), user.changed()));
             }
         }
         addRights(moment, accountId, account);
-        eachEnabled(Map.of("account", accountId, "users", "true"), List.of("keys"), key -> {
+        eachEnabledKey(Map.of("account", accountId, "users", "true"), key -> {
             if (!isOfOperator(key)) {
                 addKeyIfNew(moment, key);
             }
@@ -128,17 +141,17 @@ final class Credentials {
         return one.isBefore(other) ? one : other;
     }
 
-    private static boolean isOfOperator(JsonNode key) {
-        return text(key, "reach").equals("operator");
+    private static boolean isOfOperator(ListedKey key) {
+        return key.reach().equals("operator");
     }
 
-    private void addUser(Instant moment, String account, JsonNode user) throws AdminFailure {
-        String name = text(user, "name");
+    private void addUser(Instant moment, String account, User user) throws AdminFailure {
+        String name = user.name();
         String label = "the user " + name + " of " + account;
-        if (user.path("enabled").asBoolean()) {
-            addIfNew(moment, user, label, Call.post("accounts", account, "users", name, "disable"));
+        if (user.enabled()) {
+            addIfNew(moment, time(user.created()), label, Call.post("accounts", account, "users", name, "disable"));
         }
-        if (!isSince(moment, text(user, "created")) && isSince(moment, text(user, "changed"))) {
+        if (!isSince(moment, user.created()) && isSince(moment, user.changed())) {
             noteChange(label);
             addSshKeys(moment, account, name);
         }
@@ -146,29 +159,29 @@ final class Credentials {
 
     /** Blocks the new roles of an account, and notes its changed roles, groups and policies. */
     private void addRights(Instant moment, String accountId, String account) throws AdminFailure {
-        for (JsonNode role : client.list(LONG_PAGES, "accounts", accountId, "roles")) {
-            String label = "the role " + text(role, "name") + " of " + account;
-            if (isSince(moment, text(role, "created"))) {
+        for (ListedRole role : client.list(ListedRole.class, LONG_PAGES, "accounts", accountId, "roles")) {
+            String label = "the role " + role.name() + " of " + account;
+            if (isSince(moment, role.created())) {
                 List<String> path =
-                        List.of("accounts", accountId, "roles", text(role, "name"), "inline-policies", BLOCK);
+                        List.of("accounts", accountId, "roles", role.name(), "inline-policies", BLOCK);
                 calls.put("block " + label + " with the inline policy " + BLOCK, new Call("PUT", path, DENY_ALL));
-            } else if (isSince(moment, text(role, "changed"))) {
+            } else if (isSince(moment, role.changed())) {
                 noteChange(label);
             }
         }
-        for (JsonNode group : client.list(LONG_PAGES, "accounts", accountId, "groups")) {
-            if (isSince(moment, text(group, "changed"))) {
-                noteChange("the group " + text(group, "name") + " of " + account);
+        for (ListedUserGroup group : client.list(ListedUserGroup.class, LONG_PAGES, "accounts", accountId, "groups")) {
+            if (isSince(moment, group.changed())) {
+                noteChange("the group " + group.name() + " of " + account);
             }
         }
-        for (JsonNode policy : client.list(LONG_PAGES, "accounts", accountId, "policies")) {
-            if (isSince(moment, text(policy, "changed"))) {
-                noteChange("the policy " + text(policy, "name") + " of " + account);
+        for (ListedPolicy policy : client.list(ListedPolicy.class, LONG_PAGES, "accounts", accountId, "policies")) {
+            if (isSince(moment, policy.changed())) {
+                noteChange("the policy " + policy.name() + " of " + account);
             }
         }
     }
 
-    /** Later searches would also find this command's own changes. */
+    /** Notes a changed identity, but only before the first call, because later searches also find this command's own changes. */
     private void noteChange(String label) {
         if (tried.isEmpty()) {
             changed.add(label);
@@ -184,14 +197,14 @@ final class Credentials {
         return !time.isBefore(moment.minusMillis(1));
     }
 
-    private void addKeyIfNew(Instant moment, JsonNode key) {
-        String id = text(key, "accessKey");
-        // The store makes these itself, as after a recovery.
-        boolean isOfStore = key.path("configured").asBoolean()
+    private void addKeyIfNew(Instant moment, ListedKey key) {
+        String id = key.accessKey();
+        // The store creates these keys itself, for example after a recovery, so their age proves nothing.
+        boolean isOfStore = key.configured()
                 || AccessKey.looksLikeHostKey(id)
-                || text(key, "description").equals(AccessKey.PAIR_KEY);
+                || key.description().equals(AccessKey.PAIR_KEY);
         if (!isOfStore && !id.equals(ownKey)) {
-            addIfNew(moment, key, "the key " + id, disabling(id));
+            addIfNew(moment, secretMade(key), "the key " + id, disabling(id));
         }
     }
 
@@ -201,35 +214,35 @@ final class Credentials {
             return;
         }
         calls.putIfAbsent("disable the key " + id, disabling(id));
-        JsonNode key = client.get("keys", id);
-        if (!key.path("buckets").isEmpty()) {
+        ListedKey key = client.get(ListedKey.class, "keys", id);
+        if (!key.buckets().isEmpty()) {
             return;
         }
         if (isOfOperator(key)) {
             addNewerThan(moment);
         } else {
-            addNewerThan(moment, text(key, "accountId"));
+            addNewerThan(moment, key.accountId());
         }
-        if (!text(key, "user").isEmpty()) {
-            addLoginsOf(text(key, "accountId"), text(key, "user"), moment);
+        if (!key.user().isEmpty()) {
+            addLoginsOf(key.accountId(), key.user(), moment);
         }
     }
 
-    /** Users set their own passwords and may add SSH keys. */
+    /** Adds the password and the new SSH keys of a stolen key's user, because users can set both themselves. */
     private void addLoginsOf(String account, String user, Instant moment) throws AdminFailure {
-        JsonNode shown = client.get("accounts", account, "users", user);
-        if (shown.path("hasPassword").asBoolean()) {
-            withPassword.add(text(shown, "arn"));
+        ShownUser shown = client.get(ShownUser.class, "accounts", account, "users", user);
+        if (shown.hasPassword()) {
+            withPassword.add(shown.arn());
         }
         addSshKeys(moment, account, user);
     }
 
     private void addSshKeys(Instant moment, String account, String user) throws AdminFailure {
-        for (JsonNode key : client.list(Map.of(), "accounts", account, "users", user, "ssh-keys")) {
-            if (isSince(moment, text(key, "created"))) {
-                List<String> path = List.of("accounts", account, "users", user, "ssh-keys", text(key, "id"));
+        for (ListedSshKey key : client.list(ListedSshKey.class, Map.of(), "accounts", account, "users", user, "ssh-keys")) {
+            if (isSince(moment, key.created())) {
+                List<String> path = List.of("accounts", account, "users", user, "ssh-keys", key.id());
                 calls.putIfAbsent(
-                        "delete the SSH key %s (%s) of %s".formatted(text(key, "fingerprint"), text(key, "id"), user),
+                        "delete the SSH key %s (%s) of %s".formatted(key.fingerprint(), key.id(), user),
                         new Call("DELETE", path, Map.of()));
             }
         }
@@ -240,7 +253,7 @@ final class Credentials {
         return changed;
     }
 
-    /** Whether the thief could do more than to use objects. */
+    /** Whether the thief could have changed identities, and not only objects. */
     boolean reachesIdentities() {
         return !suspect.isEmpty();
     }
@@ -250,7 +263,7 @@ final class Credentials {
         return withPassword;
     }
 
-    /** The end of such a key would lock the operator out. */
+    /** Whether a key stays enabled, because the operator would be locked out without it. */
     boolean spares(String key) {
         return key.equals(ownKey) || AccessKey.looksLikeHostKey(key);
     }
@@ -263,30 +276,31 @@ final class Credentials {
         return Call.post("keys", key, "disable");
     }
 
-    private void eachEnabled(Map<String, String> filter, List<String> path, Consumer<JsonNode> action)
-            throws AdminFailure {
+    private void eachEnabledKey(Map<String, String> filter, Consumer<ListedKey> action) throws AdminFailure {
         Map<String, Object> parameters = new LinkedHashMap<>(filter);
         parameters.put("limit", AdminRequest.MAX_LIMIT);
         client.pages(
                 parameters,
-                page -> page.valueStream()
-                        .filter(item -> item.path("enabled").asBoolean())
+                page -> Answers.readAll(ListedKey.class, page).stream()
+                        .filter(ListedKey::enabled)
                         .forEach(action),
-                path.toArray(String[]::new));
+                "keys");
     }
 
-    /** The time at which an item was created, or a key last got a new secret. */
-    static Instant secretMade(JsonNode item) {
-        return Stream.of(text(item, "created"), text(item, "rotated"))
-                .filter(time -> !time.isEmpty())
-                .map(Instant::parse)
-                .max(Instant::compareTo)
-                .orElse(Instant.MIN);
+    /** The time at which a key was created or last got a new secret. */
+    static Instant secretMade(ListedKey key) {
+        Instant created = time(key.created());
+        Instant rotated = time(key.rotated());
+        return rotated.isAfter(created) ? rotated : created;
     }
 
-    /** A key is also new if it has a new secret. */
-    private void addIfNew(Instant moment, JsonNode item, String name, Call call) {
-        Instant made = secretMade(item);
+    /** Parses a time of an answer. An empty one counts as earlier than all others. */
+    private static Instant time(String text) {
+        return text.isEmpty() ? Instant.MIN : Instant.parse(text);
+    }
+
+    /** Plans to disable a credential that was made since the moment, and notes one that was made shortly before. */
+    private void addIfNew(Instant moment, Instant made, String name, Call call) {
         if (isSince(moment, made)) {
             String task = "disable " + name;
             calls.put(task, call);
@@ -414,9 +428,5 @@ final class Credentials {
 
     private static String capitalised(String task) {
         return Character.toUpperCase(task.charAt(0)) + task.substring(1);
-    }
-
-    private static String text(JsonNode item, String member) {
-        return item.path(member).asString("");
     }
 }

@@ -6,7 +6,12 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.gateway.access.key.KeyPurpose;
+import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
+import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.Exposure;
+import io.coffer.gateway.api.admin.setup.KnownTargetRoutes.ListedTarget;
+import io.coffer.gateway.api.admin.storage.BucketJson.ListedBucket;
 import java.io.File;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,12 +21,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Disables the access keys whose secrets are older than the last renewal. A backup target gets its new key before it loses the old one, so an
  * interrupted run can be repeated.
- *
  */
 public record KeyReplacement(Invocation admin, AdminClient client) {
     private static final Map<String, String> LONG_PAGES = Map.of("limit", Integer.toString(AdminRequest.MAX_LIMIT));
@@ -34,30 +37,35 @@ public record KeyReplacement(Invocation admin, AdminClient client) {
         }
     }
 
+    /** The plan in the output with {@code --json}. */
+    private record Plan(List<String> plan) {}
+
     /** Returns the exit code. */
     public int run(boolean dryRun, boolean yes) throws AdminFailure {
         Steps steps = new Steps(admin);
         try {
-            replace(steps, dryRun, yes);
+            String renewed = lastRenewal();
+            List<OldKey> keys = olderThan(Instant.parse(renewed));
+            replace(keys, renewed, steps, dryRun, yes);
+            return steps.finish(new Plan(keys.stream().map(OldKey::task).toList()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AdminFailure("the command was interrupted; run 'coffer admin secrets replace-keys'");
         }
-        if (admin.printsJson()) {
-            admin.print(steps.report());
-        }
-        return steps.failures() == 0 ? 0 : 1;
     }
 
-    private void replace(Steps steps, boolean dryRun, boolean yes) throws AdminFailure, InterruptedException {
-        String renewed = text(client.get("secrets", "exposed"), "renewed");
+    private String lastRenewal() throws AdminFailure {
+        String renewed = client.get(Exposure.class, "secrets", "exposed").renewed();
         if (renewed.isEmpty()) {
             throw new AdminFailure(
                     "the secrets have not been renewed, so an intruder could read the new keys too. Run 'coffer admin secrets renew' first");
         }
+        return renewed;
+    }
+
+    private void replace(List<OldKey> keys, String renewed, Steps steps, boolean dryRun, boolean yes)
+            throws AdminFailure, InterruptedException {
         Instant moment = Instant.parse(renewed);
-        List<OldKey> keys = olderThan(moment);
-        keys.stream().map(OldKey::task).forEach(steps.report().putArray("plan")::add);
         if (keys.isEmpty()) {
             steps.tell("No enabled key is older than the renewal of " + renewed + ".");
             return;
@@ -100,7 +108,7 @@ public record KeyReplacement(Invocation admin, AdminClient client) {
         }
         steps.take("disable the key " + key.id, () -> {
             // Its owner may have given it a new secret while the plan waited.
-            if (!isOld(client.get("keys", key.id), moment)) {
+            if (!isOld(client.get(ListedKey.class, "keys", key.id), moment)) {
                 return "";
             }
             client.tell("POST", "keys", key.id, "disable");
@@ -109,23 +117,22 @@ public record KeyReplacement(Invocation admin, AdminClient client) {
     }
 
     private List<OldKey> olderThan(Instant moment) throws AdminFailure {
-        Set<String> targets = client.list(LONG_PAGES, "backup-targets")
-                .valueStream()
-                .map(target -> text(target, "bucket"))
+        Set<String> targets = client.list(ListedTarget.class, LONG_PAGES, "backup-targets").stream()
+                .map(ListedTarget::bucket)
                 .collect(Collectors.toSet());
         Map<String, String> targetsByOwner = new HashMap<>();
-        for (JsonNode bucket : client.list(LONG_PAGES, "buckets")) {
-            String name = text(bucket, "name");
+        for (ListedBucket bucket : client.list(ListedBucket.class, LONG_PAGES, "buckets")) {
+            String name = bucket.name();
             if (targets.contains(name)) {
-                targetsByOwner.put(text(bucket, "ownerId") + '/' + name.substring(name.indexOf(':') + 1), name);
+                targetsByOwner.put(bucket.ownerId() + '/' + name.substring(name.indexOf(':') + 1), name);
             }
         }
-        Map<String, JsonNode> accounts = new HashMap<>();
-        client.list(LONG_PAGES, "accounts").forEach(account -> accounts.put(text(account, "accountId"), account));
+        Map<String, ListedAccount> accounts = new HashMap<>();
+        client.list(ListedAccount.class, LONG_PAGES, "accounts").forEach(account -> accounts.put(account.accountId(), account));
         List<OldKey> keys = new ArrayList<>();
-        for (JsonNode key :
-                client.list(Map.of("users", "true", "limit", Integer.toString(AdminRequest.MAX_LIMIT)), "keys")) {
-            JsonNode account = accounts.get(text(key, "accountId"));
+        for (ListedKey key :
+                client.list(ListedKey.class, Map.of("users", "true", "limit", Integer.toString(AdminRequest.MAX_LIMIT)), "keys")) {
+            ListedAccount account = accounts.get(key.accountId());
             if (account != null && isOld(key, moment)) {
                 keys.add(describe(key, account, targetsByOwner));
             }
@@ -133,37 +140,32 @@ public record KeyReplacement(Invocation admin, AdminClient client) {
         return keys;
     }
 
-    /** The renewal itself has replaced the root key and the keys of hosts. */
-    private boolean isOld(JsonNode key, Instant moment) {
-        String id = text(key, "accessKey");
-        String expires = text(key, "expires");
-        return key.path("enabled").asBoolean()
-                && !key.path("configured").asBoolean()
-                && !(AccessKey.looksLikeHostKey(id) && text(key, "reach").equals("operator"))
+    /** Whether a key works with a secret from before the moment. The root key and the keys of hosts do not count, because the renewal has replaced them. */
+    private boolean isOld(ListedKey key, Instant moment) {
+        String id = key.accessKey();
+        String expires = key.expires();
+        return key.enabled()
+                && !key.configured()
+                && !(AccessKey.looksLikeHostKey(id) && key.reach().equals("operator"))
                 && (expires.isEmpty() || Instant.parse(expires).isAfter(moment))
                 && !Credentials.secretMade(key).isAfter(moment);
     }
 
     /** @param targets their full names, by the id of the owner, a slash and the bucket's own name */
-    private static OldKey describe(JsonNode key, JsonNode account, Map<String, String> targets) {
-        String program = text(key, "reach");
+    private static OldKey describe(ListedKey key, ListedAccount account, Map<String, String> targets) {
+        String program = key.reach();
 
-        List<String> served = key.path("buckets")
-                .valueStream()
+        List<String> served = key.buckets().stream()
                 .filter(_ ->
                         KeyPurpose.PROGRAMS.stream().anyMatch(one -> one.text().equals(program)))
-                .flatMap(bucket -> Stream.ofNullable(targets.get(text(account, "accountId") + '/' + bucket.asString())))
+                .flatMap(bucket -> Stream.ofNullable(targets.get(account.accountId() + '/' + bucket)))
                 .toList();
-        String user = text(key, "user");
+        String user = key.user();
         return new OldKey(
-                text(key, "accessKey"),
-                (user.isEmpty() ? "" : user + " in ") + text(account, "name"),
-                text(account, "accountId"),
+                key.accessKey(),
+                (user.isEmpty() ? "" : user + " in ") + account.name(),
+                account.accountId(),
                 program,
                 served);
-    }
-
-    private static String text(JsonNode item, String member) {
-        return item.path(member).asString("");
     }
 }

@@ -1,20 +1,23 @@
 package io.coffer.deploy.cli.admin.attack;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.core.error.RequestError;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Takes steps and reports them. A failed one does not stop the others, because a thief may have made it fail. */
 final class Steps {
     private final Invocation admin;
-    private final ObjectNode report = JsonNodeFactory.instance.objectNode();
-    private final ArrayNode done = report.putArray("done");
-    private final ArrayNode failed = report.putArray("failed");
+    private final List<String> done = new ArrayList<>();
+    private final List<String> failed = new ArrayList<>();
     private boolean lacksCode;
+
+    /** The output with {@code --json}. The members of the plan follow the results. */
+    private record Report(List<String> done, List<String> failed, @JsonUnwrapped @Nullable Record plan) {}
 
     @FunctionalInterface
     interface Step {
@@ -27,7 +30,7 @@ final class Steps {
     }
 
     /**
-     * Returns whether it has succeeded.
+     * Takes a step, and returns whether it has succeeded.
      *
      * @param task continues the words "could not"
      */
@@ -43,6 +46,9 @@ final class Steps {
             lacksCode |= e.is(RequestError.SECOND_FACTOR_REQUIRED);
             fail(task, e.getMessage());
             return false;
+        } catch (Answers.Unreadable e) {
+            fail(task, e.getMessage());
+            return false;
         }
     }
 
@@ -52,7 +58,7 @@ final class Steps {
         admin.warn(failure);
     }
 
-    /** Prints a line for a person. Tenants choose some of the names in it. */
+    /** Prints a line for a person. Control characters are replaced, because tenants choose some of the names in it. */
     void tell(String line) {
         if (!admin.printsJson()) {
             admin.print(line.replaceAll("[\\p{Cc}&&[^\\n]]", "?"));
@@ -68,7 +74,15 @@ final class Steps {
         return failed.size();
     }
 
-    ObjectNode report() {
-        return report;
+    /**
+     * Prints the report if the output is JSON, and returns the exit code.
+     *
+     * @param plan null if there was nothing to plan
+     */
+    int finish(@Nullable Record plan) {
+        if (admin.printsJson()) {
+            admin.print(new Report(done, failed, plan));
+        }
+        return failed.isEmpty() ? 0 : 1;
     }
 }

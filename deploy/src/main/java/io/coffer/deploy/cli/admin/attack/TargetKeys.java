@@ -5,12 +5,13 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.SavedFile;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.setup.BackupTargetRoutes.ReadyTarget;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import tools.jackson.databind.JsonNode;
 
 /** Gives backup targets new keys, in files that only their owner can read. */
 record TargetKeys(Invocation admin, AdminClient client, File directory) {
@@ -21,10 +22,10 @@ record TargetKeys(Invocation admin, AdminClient client, File directory) {
      */
     String give(String name, String ownerId, String program) throws AdminFailure {
         String bucket = name.substring(name.indexOf(':') + 1);
-        JsonNode target = client.post(
-                Map.of("bucket", bucket, "account", ownerId, "program", program, "existing", true), "backup-targets");
-        target.path("warnings").forEach(warning -> admin.warn(name + ": " + warning.asString("")));
-        File file = new File(directory, bucket + '-' + target.path("accessKey").asString() + ".env");
+        Map<String, ?> wanted = Map.of("bucket", bucket, "account", ownerId, "program", program, "existing", true);
+        ReadyTarget target = Answers.read(ReadyTarget.class, client.post(wanted, "backup-targets"));
+        target.warnings().forEach(warning -> admin.warn(name + ": " + warning));
+        File file = new File(directory, bucket + '-' + target.accessKey() + ".env");
         try {
             new SavedFile(file)
                     .save(new ByteArrayInputStream(

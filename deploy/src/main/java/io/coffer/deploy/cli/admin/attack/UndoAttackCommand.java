@@ -5,6 +5,7 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.gateway.api.admin.recovery.LossRoutes.ListedLosses;
 import java.io.File;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.node.ArrayNode;
 
 /** {@code coffer admin undo-attack}. The alarms are acknowledged last, so an interrupted run can be repeated. */
 @Command(
@@ -64,6 +64,14 @@ public final class UndoAttackCommand extends Noun {
     @Option(names = "--yes", description = "Do not ask for confirmation. A script must give it.")
     private boolean yes;
 
+    /**
+     * The plan in the output with {@code --json}.
+     *
+     * @param credentials the tasks that end them
+     * @param changed the identities that were changed after the attack began
+     */
+    private record Plan(List<String> credentials, List<String> changed, List<AttackedBucket.Plan> buckets) {}
+
     @Override
     public Integer call() throws AdminFailure {
         if (operators.contains("root")) {
@@ -82,40 +90,64 @@ public final class UndoAttackCommand extends Noun {
         List<AttackedBucket> buckets = choose(client, steps);
         Credentials credentials = credentials(client, buckets);
         if (buckets.isEmpty() && credentials.isEmpty() && credentials.changed().isEmpty()) {
-            steps.tell(
-                    names.isEmpty()
-                            ? "There is nothing to undo, because no bucket has an open alarm UNUSUAL_LOSSES. The alarm can take a minute to appear. Without it, use 'coffer admin bucket rollback'."
-                            : "There is nothing to undo, because the named buckets have already been rolled back. To choose another moment, give --to TIME.");
-            return report(steps);
+            explainNothingToUndo(steps);
+            return steps.finish(null);
         }
         File directory = admin.connection().workingDirectory();
         if (!dryRun && buckets.stream().anyMatch(AttackedBucket::isTarget)) {
             TargetKeys.requireWritable(directory);
         }
-        credentials.printPlan(steps);
-        buckets.forEach(bucket -> credentials.remainingFor(bucket).forEach(admin::warn));
-        credentials.tasks().forEach(steps.report().putArray("credentials")::add);
-        credentials.changed().forEach(steps.report().putArray("changed")::add);
-        ArrayNode plans = steps.report().putArray("buckets");
-        buckets.forEach(bucket -> plans.add(bucket.plan(steps)));
+        Plan plan = showPlan(buckets, credentials, steps);
         if (dryRun) {
-            plans.valueStream()
-                    .filter(plan -> plan.has("problem"))
-                    .forEach(plan -> steps.fail(
-                            "plan the rollback of " + plan.path("bucket").asString(),
-                            plan.path("problem").asString()));
-            return report(steps);
+            failForUnplannedRollbacks(plan, steps);
+            return steps.finish(plan);
         }
         if (!yes) {
             Confirmation.insist(admin, "Carry out this plan?");
         }
 
         credentials.end(steps);
+        List<AttackedBucket> repaired = repair(buckets, credentials, directory, steps);
+        // This comes before the remaining credentials count as failures, because another run would not end them.
+        boolean mustRepeat = steps.failures() > 0;
+        failForRemainingCredentials(buckets, repaired, credentials, steps);
+        warnOfChangedIdentities(credentials);
+        adviseNextSteps(buckets, credentials, mustRepeat, steps);
+        return steps.finish(plan);
+    }
+
+    private void explainNothingToUndo(Steps steps) {
+        steps.tell(
+                names.isEmpty()
+                        ? "There is nothing to undo, because no bucket has an open alarm UNUSUAL_LOSSES. The alarm can take a minute to appear. Without it, use 'coffer admin bucket rollback'."
+                        : "There is nothing to undo, because the named buckets have already been rolled back. To choose another moment, give --to TIME.");
+    }
+
+    private Plan showPlan(List<AttackedBucket> buckets, Credentials credentials, Steps steps) {
+        credentials.printPlan(steps);
+        buckets.forEach(bucket -> credentials.remainingFor(bucket).forEach(admin::warn));
+        List<AttackedBucket.Plan> rollbacks = new ArrayList<>();
+        buckets.forEach(bucket -> rollbacks.add(bucket.plan(steps)));
+        return new Plan(credentials.tasks(), List.copyOf(credentials.changed()), rollbacks);
+    }
+
+    private static void failForUnplannedRollbacks(Plan plan, Steps steps) {
+        for (AttackedBucket.Plan bucket : plan.buckets) {
+            if (bucket.problem() != null) {
+                steps.fail("plan the rollback of " + bucket.bucket(), bucket.problem());
+            }
+        }
+    }
+
+    /** Rolls all buckets back. If the credentials have ended, it also reopens the buckets and acknowledges their alarms. Returns the reopened ones. */
+    private static List<AttackedBucket> repair(
+            List<AttackedBucket> buckets, Credentials credentials, File directory, Steps steps)
+            throws InterruptedException {
         boolean isThiefOut = steps.failures() == 0;
         List<AttackedBucket> repaired = new ArrayList<>();
         for (AttackedBucket bucket : buckets) {
             boolean isRestored = bucket.restore(steps);
-            // A thief who still has a key could use the room, and only the alarm would remind of that key.
+            // While the thief has a key, a higher quota would serve the thief, and the alarm is the only reminder of that key.
             if (isThiefOut
                     && isRestored
                     && credentials.confirmEnd(bucket, steps)
@@ -127,7 +159,12 @@ public final class UndoAttackCommand extends Noun {
                 }
             }
         }
-        boolean mustRepeat = steps.failures() > 0;
+        return repaired;
+    }
+
+    /** Reports each credential that has caused losses and that this command does not end. */
+    private static void failForRemainingCredentials(
+            List<AttackedBucket> buckets, List<AttackedBucket> repaired, Credentials credentials, Steps steps) {
         for (AttackedBucket bucket : buckets) {
             String next = repaired.contains(bucket)
                     ? ". Then run 'coffer admin alarm acknowledge " + bucket.name() + "'"
@@ -136,6 +173,9 @@ public final class UndoAttackCommand extends Noun {
                 steps.fail("end all credentials", remaining + next);
             }
         }
+    }
+
+    private void warnOfChangedIdentities(Credentials credentials) {
         credentials
                 .withPassword()
                 .forEach(user ->
@@ -144,6 +184,10 @@ public final class UndoAttackCommand extends Noun {
             admin.warn("these were changed after the attack began, and stay as they are, so check their rights: "
                     + String.join(", ", credentials.changed()).replaceAll("\\p{Cc}", "?"));
         }
+    }
+
+    private void adviseNextSteps(
+            List<AttackedBucket> buckets, Credentials credentials, boolean mustRepeat, Steps steps) {
         if (steps.lacksCode()) {
             admin.warn(
                     "a one-time code from --code or COFFER_CODE is sent only after the plan, so it can expire first. Run the command at a terminal, where it asks for the code in time, or give a recovery code");
@@ -159,19 +203,10 @@ public final class UndoAttackCommand extends Noun {
             steps.tell(
                     "\nThe thief's buckets, and its changes to older keys, bucket policies, passwords and quotas, remain. Find them in the audit log.");
         }
-        return report(steps);
-    }
-
-    private int report(Steps steps) {
-        if (admin.printsJson()) {
-            admin.print(steps.report());
-        }
-        return steps.failures() == 0 ? 0 : 1;
     }
 
     private List<AttackedBucket> choose(AdminClient client, Steps steps) throws AdminFailure {
-        List<AttackedBucket> all = client.list(to == null ? Map.of() : Map.of("to", to), "unusual-losses")
-                .valueStream()
+        List<AttackedBucket> all = client.list(ListedLosses.class, to == null ? Map.of() : Map.of("to", to), "unusual-losses").stream()
                 .map(one -> new AttackedBucket(admin, client, one, to))
                 .toList();
         for (String name : names) {

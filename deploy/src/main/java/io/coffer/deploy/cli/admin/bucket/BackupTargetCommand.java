@@ -3,27 +3,37 @@ package io.coffer.deploy.cli.admin.bucket;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.setup.BackupTargetRoutes.ReadyTarget;
+import io.coffer.gateway.api.admin.setup.KnownTargetRoutes.ListedTarget;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin backup-target}. */
 @Command(
         name = "backup-target",
         description = "Create a protected bucket and a key for a backup program, such as restic or Veeam.")
 public final class BackupTargetCommand extends Noun {
+    private static final Columns<ListedTarget> TARGETS = Columns.of(ListedTarget.class)
+            .add("bucket", ListedTarget::bucket)
+            .add("program", ListedTarget::program)
+            .add("window", target -> WindowCommand.span(target.windowSeconds()))
+            .bytes("quota", ListedTarget::quotaBytes)
+            .add("longest lock", target -> WindowCommand.span(target.longestLockSeconds()))
+            .add("days since upload", ListedTarget::daysSinceUpload)
+            .add("state", target -> target.faults().isEmpty() ? "fit" : String.join(" ", target.faults()));
+
     @Parameters(paramLabel = "BUCKET")
     private String bucket = "";
 
@@ -87,10 +97,11 @@ public final class BackupTargetCommand extends Noun {
             throw misuse("--quota: " + e.getMessage());
         }
         try (AdminClient client = admin.client()) {
-            JsonNode target = client.post(wanted, "backup-targets");
-            target.path("warnings").forEach(warning -> admin.warn(warning.asString("")));
+            JsonNode answer = client.post(wanted, "backup-targets");
+            ReadyTarget target = Answers.read(ReadyTarget.class, answer);
+            target.warnings().forEach(admin::warn);
             if (admin.printsJson()) {
-                admin.print(target);
+                admin.print(answer);
                 return 0;
             }
             admin.write(lines(target));
@@ -99,25 +110,18 @@ public final class BackupTargetCommand extends Noun {
     }
 
     /** The text for the machine of the backup program. */
-    public static String lines(JsonNode target) {
-        return "# The bucket %s is ready. Recovery window: %s. Object Lock: %s.%s\n"
+    public static String lines(ReadyTarget target) {
+        return "# The bucket %s is ready. Recovery window: %s. Object Lock: %s.%s Longest lock: %s.\n"
                         .formatted(
-                                target.path("bucket").asString(""),
-                                WindowCommand.span(target.path("windowSeconds")),
-                                target.path("objectLock").asBoolean(false) ? "on" : "off",
-                                bounds(target))
+                                target.bucket(),
+                                WindowCommand.span(target.windowSeconds()),
+                                target.objectLock() ? "on" : "off",
+                                target.quotaBytes() == 0
+                                        ? ""
+                                        : " Quota: " + DataSize.ofBytes(target.quotaBytes()).shortest() + '.',
+                                WindowCommand.span(target.longestLockSeconds()))
                 + "# Keep these lines, because the secret is never shown again.\n"
-                + target.path("lines")
-                        .valueStream()
-                        .map(line -> line.asString("") + '\n')
-                        .collect(Collectors.joining());
-    }
-
-    private static String bounds(JsonNode target) {
-        long bytes = target.path("quotaBytes").asLong(0);
-        JsonNode lock = target.path("longestLockSeconds");
-        return (bytes == 0 ? "" : " Quota: " + DataSize.ofBytes(bytes).shortest() + '.')
-                + (lock.isMissingNode() ? "" : " Longest lock: " + WindowCommand.span(lock) + '.');
+                + target.lines().stream().map(line -> line + '\n').collect(Collectors.joining());
     }
 
     private int change() throws AdminFailure {
@@ -138,38 +142,23 @@ public final class BackupTargetCommand extends Noun {
         Map<String, Object> wanted = given("program", program);
         Optional.ofNullable(longestLock).ifPresent(value -> wanted.put("longestLock", value));
         try (AdminClient client = admin.client()) {
-            JsonNode target = client.sendWith("PUT", Map.of(), wanted, "backup-targets", bucket);
+            JsonNode answer = client.sendWith("PUT", Map.of(), wanted, "backup-targets", bucket);
             if (admin.printsJson()) {
-                admin.print(target);
+                admin.print(answer);
             } else {
-                showTargets(admin, List.of(target));
+                showTargets(admin, List.of(answer));
             }
         }
         return 0;
     }
 
-    public static void showTargets(Invocation admin, Iterable<JsonNode> targets) {
-        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-        for (JsonNode target : targets) {
-            ObjectNode row = rows.addObject();
-            Stream.of("bucket", "program", "quotaBytes", "daysSinceUpload")
-                    .forEach(name -> row.set(name, target.path(name)));
-            row.put("window", WindowCommand.span(target.path("windowSeconds")))
-                    .put("longestLock", WindowCommand.span(target.path("longestLockSeconds")))
-                    .put(
-                            "state",
-                            target.path("faults").isEmpty()
-                                    ? "fit"
-                                    : target.path("faults")
-                                            .valueStream()
-                                            .map(JsonNode::asString)
-                                            .collect(Collectors.joining(" ")));
-        }
-        if (!rows.isEmpty()) {
+    /** Prints a table of backup targets after an empty line, or nothing if there are none. */
+    public static void showTargets(Invocation admin, Iterable<JsonNode> items) {
+        List<ListedTarget> targets = new ArrayList<>();
+        items.forEach(item -> targets.add(Answers.read(ListedTarget.class, item)));
+        if (!targets.isEmpty()) {
             admin.print("");
-            admin.print(
-                    rows,
-                    List.of("bucket", "program", "window", "quotaBytes", "longestLock", "daysSinceUpload", "state"));
+            admin.write(TARGETS.format(targets));
         }
     }
 }

@@ -1,25 +1,33 @@
 package io.coffer.deploy.cli.admin.bucket;
 
+import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.S3Options;
-import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
 import io.coffer.deploy.declared.NewBucket;
 import io.coffer.deploy.declared.Store;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes.DeletedBucket;
+import io.coffer.gateway.api.admin.storage.BucketJson.ListedBucket;
+import io.coffer.gateway.api.admin.storage.BucketJson.ListedPurge;
+import io.coffer.gateway.api.admin.storage.BucketSurvey.BucketStatus;
+import io.coffer.gateway.api.admin.storage.OwnBuckets.OwnBucket;
+import io.coffer.gateway.api.admin.storage.SizeRoutes.UnfinishedUpload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin bucket}. */
 @Command(
@@ -35,9 +43,59 @@ import tools.jackson.databind.node.ObjectNode;
 public final class BucketCommand extends Noun {
     private static final Duration POLL = Duration.ofMillis(500);
 
+    private static final Columns<ListedBucket> BUCKETS = Columns.of(ListedBucket.class)
+            .add("name", ListedBucket::name)
+            .add("owner", ListedBucket::owner)
+            .add("region", ListedBucket::region)
+            .add("state", ListedBucket::state)
+            .add("versioning", ListedBucket::versioning)
+            .add("protection", ListedBucket::protection)
+            .add("created", ListedBucket::created);
+
+    private static final Columns<ListedBucket> MISNAMED = Columns.of(ListedBucket.class)
+            .add("name", ListedBucket::name)
+            .add("owner", ListedBucket::owner)
+            .add("broken rule", ListedBucket::brokenRule);
+
+    private static final Columns<DeletedBucket> DELETED = Columns.of(DeletedBucket.class)
+            .add("bucket", DeletedBucket::bucket)
+            .add("owner", DeletedBucket::owner)
+            .add("created", DeletedBucket::created)
+            .add("deleted", DeletedBucket::deleted)
+            .add("kept until", DeletedBucket::keptUntil);
+
+    private static final Columns<FlatBucket> OWN = Columns.of(FlatBucket.class)
+            .add("name", FlatBucket::name)
+            .add("region", FlatBucket::region)
+            .add("protection", FlatBucket::protection)
+            .add("created", FlatBucket::created)
+            .add("objects", FlatBucket::objects)
+            .bytes("bytes", FlatBucket::bytes)
+            .optional("prefixes", FlatBucket::prefixes)
+            .optional("is public", bucket -> bucket.ofStatus(BucketStatus::isPublic))
+            .optional("versioned", bucket -> bucket.ofStatus(BucketStatus::versioned))
+            .optional("object lock", bucket -> bucket.ofStatus(BucketStatus::objectLock))
+            .optionalBytes("quota", bucket -> bucket.ofStatus(BucketStatus::quotaBytes));
+
+    private static final Columns<UnfinishedUpload> UPLOADS = Columns.of(UnfinishedUpload.class)
+            .add("key", UnfinishedUpload::key)
+            .bytes("bytes", UnfinishedUpload::bytes)
+            .add("begun", UnfinishedUpload::begun)
+            .add("last active", UnfinishedUpload::lastActive)
+            .add("upload id", UnfinishedUpload::uploadId);
+
+    private static final Columns<ListedPurge> PURGES = Columns.of(ListedPurge.class)
+            .add("bucket", ListedPurge::bucket)
+            .add("owner id", ListedPurge::ownerId)
+            .add("state", ListedPurge::state)
+            .add("versions", ListedPurge::versions)
+            .bytes("bytes", ListedPurge::bytes)
+            .add("locked", ListedPurge::locked)
+            .add("begun", ListedPurge::begun);
+
     @Command(name = "list", description = "List all buckets.")
     int list() throws AdminFailure {
-        return list("buckets", List.of("name", "owner", "region", "state", "versioning", "protection", "created"));
+        return list("buckets", BUCKETS);
     }
 
     @Command(name = "create", description = "Create a bucket.")
@@ -80,11 +138,7 @@ public final class BucketCommand extends Noun {
             name = "show",
             description = "Show the owner, the versioning, the locks, the protection and the size of a bucket.")
     int show(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
-        ObjectNode shown = (ObjectNode) BucketSummary.read(admin, bucket).document();
-        if (!admin.printsJson()) {
-            shown.removeIf(value -> value.isString() && value.asString().isEmpty());
-        }
-        admin.print(shown);
+        admin.printWithoutEmptyTexts(BucketSummary.read(admin, bucket).document());
         return 0;
     }
 
@@ -107,16 +161,8 @@ public final class BucketCommand extends Noun {
                 admin.warn(
                         "the recovery window keeps the bucket's data, which still take space; see 'coffer admin bucket deleted'");
             }
-            while (wait && purge != null && purge.path("state").asString("").equals("RUNNING")) {
-                admin.progress("Deleted " + purge.path("versions").asLong(0) + " versions, "
-                        + Table.text("bytes", purge.path("bytes")));
-                Thread.sleep(POLL);
-                JsonNode name = purge.path("bucket");
-                purge = client.list(Map.of(), "purges")
-                        .valueStream()
-                        .filter(one -> one.path("bucket").equals(name))
-                        .findFirst()
-                        .orElse(null);
+            if (wait && purge != null) {
+                purge = awaitPurge(client, purge);
             }
             if (purge != null) {
                 admin.print(purge);
@@ -125,9 +171,30 @@ public final class BucketCommand extends Noun {
         }
     }
 
+    /** Returns the last state of a purge that locked versions have stopped, or null once the bucket is gone. */
+    private @Nullable JsonNode awaitPurge(AdminClient client, JsonNode first)
+            throws AdminFailure, InterruptedException {
+        JsonNode answer = first;
+        while (answer != null) {
+            ListedPurge purge = Answers.read(ListedPurge.class, answer);
+            if (!purge.state().equals("RUNNING")) {
+                break;
+            }
+            admin.progress("Deleted " + purge.versions() + " versions, "
+                    + DataSize.ofBytes(purge.bytes()).rounded());
+            Thread.sleep(POLL);
+            answer = client.list(Map.of(), "purges")
+                    .valueStream()
+                    .filter(one -> Answers.read(ListedPurge.class, one).bucket().equals(purge.bucket()))
+                    .findFirst()
+                    .orElse(null);
+        }
+        return answer;
+    }
+
     @Command(name = "deleted", description = "List the deleted buckets that recovery windows keep.")
     int deleted() throws AdminFailure {
-        return list("deleted-buckets", List.of("bucket", "owner", "created", "deleted", "keptUntil"));
+        return list("deleted-buckets", DELETED);
     }
 
     @Command(
@@ -224,22 +291,10 @@ public final class BucketCommand extends Noun {
     @Command(name = "own", description = "List the buckets that the caller may use, with its prefixes and their usage.")
     int own() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            ArrayNode buckets = client.list(Map.of("usage", "true"), "own-buckets");
-            buckets.forEach(BucketSummary::flatten);
-            admin.print(
-                    buckets,
-                    List.of(
-                            "name",
-                            "region",
-                            "protection",
-                            "created",
-                            "objects",
-                            "bytes",
-                            "prefixes?",
-                            "isPublic?",
-                            "versioned?",
-                            "objectLock?",
-                            "quotaBytes?"));
+            List<FlatBucket> buckets = client.list(OwnBucket.class, Map.of("usage", "true"), "own-buckets").stream()
+                    .map(FlatBucket::of)
+                    .toList();
+            admin.write(admin.printsJson() ? JsonMapper.shared().writeValueAsString(buckets) + '\n' : OWN.format(buckets));
         }
         return 0;
     }
@@ -254,7 +309,7 @@ public final class BucketCommand extends Noun {
     @Command(name = "uploads", description = "List a bucket's unfinished uploads with their sizes.")
     int uploads(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         return listPages(
-                Map.of(), List.of("key", "bytes", "begun", "lastActive", "uploadId"), "buckets", bucket, "uploads");
+                Map.of(), UPLOADS, "buckets", bucket, "uploads");
     }
 
     @Command(
@@ -267,7 +322,7 @@ public final class BucketCommand extends Noun {
     @Command(name = "misnamed", description = "List the buckets whose names break their owners' current naming rules.")
     int misnamed() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            admin.print(client.list(Map.of("misnamed", "true"), "buckets"), List.of("name", "owner", "brokenRule"));
+            admin.print(client.list(Map.of("misnamed", "true"), "buckets"), MISNAMED);
         }
         return 0;
     }
@@ -276,6 +331,6 @@ public final class BucketCommand extends Noun {
             name = "purges",
             description = "List the buckets that are being deleted with their contents, and the progress.")
     int purges() throws AdminFailure {
-        return list("purges", List.of("bucket", "ownerId", "state", "versions", "bytes", "locked", "begun"));
+        return list("purges", PURGES);
     }
 }

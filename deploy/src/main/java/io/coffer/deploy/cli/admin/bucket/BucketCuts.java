@@ -2,16 +2,31 @@ package io.coffer.deploy.cli.admin.bucket;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.metadata.SplitRoutes.BucketPartitions;
+import io.coffer.gateway.api.admin.metadata.SplitRoutes.ListedPartition;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /** The partitions of one bucket, for one command. */
 final class BucketCuts {
     private static final Duration POLL = Duration.ofMillis(500);
+
+    private static final Columns<ListedPartition> PARTITIONS = Columns.of(ListedPartition.class)
+            .add("start key", ListedPartition::startKey)
+            .add("end key", ListedPartition::endKey)
+            .add("group id", ListedPartition::groupId)
+            .add("rows", ListedPartition::rows)
+            .bytes("bytes", ListedPartition::bytes)
+            .add("requests per second", ListedPartition::requestsPerSecond)
+            .optional("renames", ListedPartition::renames)
+            .optional("next cut", ListedPartition::nextCut)
+            .optional("obstacle", ListedPartition::obstacle);
 
     private final Invocation admin;
     private final AdminClient client;
@@ -25,34 +40,20 @@ final class BucketCuts {
     }
 
     void print() throws AdminFailure {
-        admin.print(
-                layout(),
-                Map.of(
-                        "partitions",
-                        List.of(
-                                "startKey",
-                                "endKey",
-                                "groupId",
-                                "rows",
-                                "bytes",
-                                "requestsPerSecond",
-                                "renames?",
-                                "nextCut?",
-                                "obstacle?")));
+        JsonNode answer = client.get("buckets", bucket, "partitions");
+        admin.print(answer, Answers.read(BucketPartitions.class, answer).partitions(), PARTITIONS);
     }
 
-    /** Returns once a partition begins at the key. The order is repeated while no group has it, because a group prepares one cut at a time. */
+    /** Returns once a partition begins at the key. It orders the cut again until a group accepts it, because a group prepares one cut at a time. */
     void cutAt(String key, Duration patience) throws AdminFailure, InterruptedException {
         long start = System.nanoTime();
         String shown = key.replaceAll("\\p{Cc}", "?");
         String told = "";
-        for (JsonNode layout = layout(); find(layout, "startKey", key).isEmpty(); layout = layout()) {
-            Optional<JsonNode> ordered =
-                    layout.path("keptWhole").asBoolean(false) ? Optional.empty() : find(layout, "nextCut", key);
+        for (BucketPartitions layout = layout(); find(layout, ListedPartition::startKey, key).isEmpty(); layout = layout()) {
+            Optional<ListedPartition> ordered =
+                    layout.keptWhole() ? Optional.empty() : find(layout, ListedPartition::nextCut, key);
             Optional<String> refusal = ordered.isPresent() ? Optional.empty() : order(key);
-            String cause = refusal.or(() ->
-                            ordered.map(partition -> partition.path("obstacle").asString("")))
-                    .orElse("");
+            String cause = refusal.or(() -> ordered.map(ListedPartition::obstacle)).orElse("");
             if (System.nanoTime() - start >= patience.toNanos()) {
                 throw new AdminFailure(
                         "the bucket is not cut at '" + shown + "' yet" + (cause.isEmpty() ? "" : ": " + cause)
@@ -87,14 +88,14 @@ final class BucketCuts {
         }
     }
 
-    private JsonNode layout() throws AdminFailure {
-        return client.get("buckets", bucket, "partitions");
+    private BucketPartitions layout() throws AdminFailure {
+        return client.get(BucketPartitions.class, "buckets", bucket, "partitions");
     }
 
-    private static Optional<JsonNode> find(JsonNode layout, String member, String key) {
-        return layout.path("partitions")
-                .valueStream()
-                .filter(partition -> partition.path(member).asString("").equals(key))
+    private static Optional<ListedPartition> find(
+            BucketPartitions layout, Function<ListedPartition, String> member, String key) {
+        return layout.partitions().stream()
+                .filter(partition -> member.apply(partition).equals(key))
                 .findFirst();
     }
 }

@@ -1,40 +1,80 @@
 package io.coffer.deploy.cli.admin.bucket;
 
+import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.Table;
-import java.util.List;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes.ShownWindow;
+import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.api.admin.storage.BucketJson.BucketUsage;
+import io.coffer.gateway.api.admin.storage.BucketJson.ListedBucket;
+import io.coffer.gateway.api.admin.storage.OwnBuckets.OwnBucket;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One bucket with its usage, put together from the lists of the admin API. */
-record BucketSummary(JsonNode document) {
+/**
+ * One bucket with its usage, put together from the lists of the admin API.
+ *
+ * @param document the output of {@code bucket show}
+ * @param owner empty if the caller may list only its own buckets
+ * @param usage null if it is unknown
+ */
+record BucketSummary(ObjectNode document, String name, String owner, @Nullable BucketUsage usage) {
+    /** The members that a bucket's usage adds to the document, or replaces in it. */
+    private record Figures(
+            String ownerId,
+            String owner,
+            String protection,
+            long objects,
+            long versions,
+            long deleteMarkers,
+            long uploads,
+            long bytes,
+            long keptVersions,
+            long keptBytes) {
+        static Figures of(BucketUsage usage) {
+            return new Figures(
+                    usage.ownerId(),
+                    usage.owner(),
+                    usage.protection(),
+                    usage.objects(),
+                    usage.versions(),
+                    usage.deleteMarkers(),
+                    usage.uploads(),
+                    usage.bytes(),
+                    usage.keptVersions(),
+                    usage.keptBytes());
+        }
+    }
+
     static BucketSummary read(Invocation admin, String name) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            Optional<JsonNode> found;
+            Optional<BucketSummary> found;
             try {
                 found = ofAnyAccount(client, name);
             } catch (AdminFailure e) {
                 if (!e.code().equals("AccessDenied")) {
                     throw e;
                 }
-                found = named(client.list(Map.of("contains", name, "usage", "true"), "own-buckets"), "name", name)
-                        .map(BucketSummary::flatten);
+                found = ofCaller(client, name);
             }
-            return new BucketSummary(found.orElseThrow(() -> missing(client, name)));
+            return found.orElseThrow(() -> missing(client, name));
         }
     }
 
-    /** Moves the members of a listed bucket's status up, where tables can show them. */
-    static JsonNode flatten(JsonNode listed) {
-        if (listed instanceof ObjectNode bucket && bucket.remove("status") instanceof ObjectNode status) {
-            bucket.setAll(status);
-        }
-        return listed;
+    private static Optional<BucketSummary> ofCaller(AdminClient client, String name) throws AdminFailure {
+        return client.list(OwnBucket.class, Map.of("contains", name, "usage", "true"), "own-buckets").stream()
+                .filter(bucket -> bucket.name().equalsIgnoreCase(name))
+                .findFirst()
+                .map(bucket ->
+                        new BucketSummary(JsonMapper.shared().valueToTree(FlatBucket.of(bucket)), bucket.name(), "", null));
     }
 
     private static AdminFailure missing(AdminClient client, String name) {
@@ -47,58 +87,60 @@ record BucketSummary(JsonNode document) {
                 "NoSuchBucket");
     }
 
-    /** Also true for a deleted bucket. It only serves hints, so it is false if the store does not tell. */
+    /** Whether a bucket, even a deleted one, has a recovery window. Only hints depend on it, so it is false if the call fails. */
     static boolean hasWindow(AdminClient client, String name) {
         try {
-            return client.get("buckets", name, "window").path("lengthSeconds").asLong(0) > 0;
+            return client.get(ShownWindow.class, "buckets", name, "window").lengthSeconds() > 0;
         } catch (AdminFailure _) {
             return false;
         }
     }
 
     /** As in the routes, a plain name may also mean a bucket that is unique only in the caller's tenant. */
-    private static Optional<JsonNode> ofAnyAccount(AdminClient client, String name) throws AdminFailure {
-        Optional<JsonNode> found = withUsage(client, name);
+    private static Optional<BucketSummary> ofAnyAccount(AdminClient client, String name) throws AdminFailure {
+        Optional<BucketSummary> found = withUsage(client, name);
         if (found.isPresent() || name.contains(":")) {
             return found;
         }
-        String tenant = client.get("whoami").path("tenant").asString("");
+        String tenant = client.get(Sender.class, "whoami").tenant();
         return tenant.isEmpty() ? found : withUsage(client, tenant + ":" + name);
     }
 
-    private static Optional<JsonNode> withUsage(AdminClient client, String name) throws AdminFailure {
-        Optional<JsonNode> found = named(client.list(Map.of("prefix", name), "buckets"), "name", name);
-        if (found.isPresent() && found.get() instanceof ObjectNode bucket) {
-            String listed = bucket.path("name").asString(name);
-            // A name sorts before all that it is a prefix of, and the usage of those would take time.
-            Map<String, ?> first = new TreeMap<>(
-                    Map.of("prefix", listed, "account", bucket.path("ownerId").asString(""), "limit", "1"));
-            named(client.getWith(first, "usage").path("items"), "bucket", listed)
-                    .ifPresent(usage -> bucket.setAll(
-                            ((ObjectNode) usage).without(List.of("bucket", "deleted", "status", "roomBytes"))));
+    private static Optional<BucketSummary> withUsage(AdminClient client, String name) throws AdminFailure {
+        for (JsonNode item : client.list(Map.of("prefix", name), "buckets")) {
+            ListedBucket bucket = Answers.read(ListedBucket.class, item);
+            if (bucket.name().equalsIgnoreCase(name)) {
+                ObjectNode document = item.asObject();
+                BucketUsage usage = usageOf(client, bucket);
+                if (usage != null) {
+                    document.setAll(JsonMapper.shared().<ObjectNode>valueToTree(Figures.of(usage)));
+                }
+                return Optional.of(new BucketSummary(document, bucket.name(), bucket.owner(), usage));
+            }
         }
-        return found;
+        return Optional.empty();
     }
 
-    private static Optional<JsonNode> named(JsonNode items, String member, String name) {
-        return items.valueStream()
-                .filter(item -> item.path(member).asString("").equalsIgnoreCase(name))
-                .findFirst();
+    private static @Nullable BucketUsage usageOf(AdminClient client, ListedBucket bucket) throws AdminFailure {
+        // One item is enough, because a name sorts before all longer names that begin with it. Their usage would take time.
+        Map<String, ?> first =
+                new TreeMap<>(Map.of("prefix", bucket.name(), "account", bucket.ownerId(), "limit", "1"));
+        return Answers.readAll(BucketUsage.class, client.page("GET", first, "usage").items()).stream()
+                .filter(usage -> usage.bucket().equalsIgnoreCase(bucket.name()))
+                .findFirst()
+                .orElse(null);
     }
 
     String deletionQuestion(boolean withContents) {
-        String size = document.has("versions")
-                ? "has %s in %s objects with %s versions".formatted(text("bytes"), text("objects"), text("versions"))
-                : "has an unknown size";
+        String size = usage == null
+                ? "has an unknown size"
+                : "has %s in %s objects with %s versions"
+                        .formatted(DataSize.ofBytes(usage.bytes()).rounded(), usage.objects(), usage.versions());
         return "The bucket %s belongs to the account %s, and %s.\n%s"
                 .formatted(
-                        text("name"),
-                        text("owner"),
+                        Table.printable(name),
+                        Table.printable(owner),
                         size,
                         withContents ? "Delete it with all its contents?" : "Delete it if it is empty?");
-    }
-
-    private String text(String member) {
-        return Table.text(member, document.path(member));
     }
 }

@@ -3,10 +3,13 @@ package io.coffer.deploy.cli.admin.bucket;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.SavedFile;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
+import io.coffer.gateway.api.admin.delivery.LinkOperations.ShownLink;
+import io.coffer.gateway.api.admin.delivery.SigningKeyOperations.ShownSigningKey;
 import java.io.File;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,24 @@ import picocli.CommandLine.Parameters;
         description = "Public delivery of a bucket's objects: delivery host, links, signing keys and cache.",
         synopsisSubcommandLabel = "COMMAND")
 public final class DeliveryCommand extends Noun {
+    private static final Columns<ShownLink> LINKS = Columns.of(ShownLink.class)
+            .add("id", ShownLink::id)
+            .optional("key", ShownLink::key)
+            .optional("prefix", ShownLink::prefix)
+            .add("expires", ShownLink::expires)
+            .optional("address", ShownLink::address)
+            .optional("has password", ShownLink::hasPassword)
+            .add("created by", ShownLink::createdBy)
+            .optional("created with", ShownLink::createdWith)
+            .optional("orphaned", ShownLink::orphaned);
+
+    private static final Columns<ShownSigningKey> SIGNING_KEYS = Columns.of(ShownSigningKey.class)
+            .add("id", ShownSigningKey::id)
+            .add("created", ShownSigningKey::created)
+            .add("created by", ShownSigningKey::createdBy)
+            .optional("created with", ShownSigningKey::createdWith)
+            .optional("orphaned", ShownSigningKey::orphaned);
+
     @Command(name = "show", description = "Show a bucket's delivery policy and address.")
     int show(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
@@ -93,16 +114,7 @@ public final class DeliveryCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 Map.of(),
-                List.of(
-                        "id",
-                        "key?",
-                        "prefix?",
-                        "expires",
-                        "address?",
-                        "hasPassword?",
-                        "createdBy",
-                        "createdWith?",
-                        "orphaned?"),
+                LINKS,
                 "buckets",
                 bucket,
                 "delivery",
@@ -140,7 +152,7 @@ public final class DeliveryCommand extends Noun {
             throws AdminFailure {
         return listPages(
                 Map.of(),
-                List.of("id", "created", "createdBy", "createdWith?", "orphaned?"),
+                SIGNING_KEYS,
                 "buckets",
                 bucket,
                 "delivery",

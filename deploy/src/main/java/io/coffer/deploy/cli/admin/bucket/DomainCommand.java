@@ -1,10 +1,11 @@
 package io.coffer.deploy.cli.admin.bucket;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PemFile;
-import java.util.List;
+import io.coffer.gateway.api.admin.domain.DomainOperations.ListedDomain;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,6 +20,13 @@ import picocli.CommandLine.Parameters;
 public final class DomainCommand extends Noun {
     private static final String CHAIN = "The chain in PEM, the domain's certificate first.";
     private static final String KEY = "Its private key in PEM, unless the chain's file has it.";
+
+    private static final Columns<ListedDomain> COLUMNS = Columns.of(ListedDomain.class)
+            .add("name", ListedDomain::name)
+            .add("kind", ListedDomain::kind)
+            .add("bucket", ListedDomain::bucket)
+            .add("state", ListedDomain::state)
+            .add("certificate expires", ListedDomain::certificateExpires);
 
     @Command(name = "add", description = "Serve a bucket at a host name.")
     int add(
@@ -52,7 +60,7 @@ public final class DomainCommand extends Noun {
 
     @Command(name = "list", description = "List domains.")
     int list() throws AdminFailure {
-        return listPages(Map.of(), List.of("name", "kind", "bucket", "state", "certificateExpires"), "domains");
+        return listPages(Map.of(), COLUMNS, "domains");
     }
 
     @Command(name = "show", description = "Show a domain.")

@@ -3,10 +3,17 @@ package io.coffer.deploy.cli.admin.bucket;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PasswordPrompt;
 import io.coffer.deploy.cli.admin.shared.PemFile;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.event.BacklogOperations.EventBacklog;
+import io.coffer.gateway.api.admin.event.BacklogOperations.EventBacklogs;
+import io.coffer.gateway.api.admin.event.TargetOperations.ListedEventTarget;
+import io.coffer.gateway.api.admin.event.TargetOperations.ListedSetAsideEvent;
+import io.coffer.gateway.api.admin.event.TargetOperations.ResentEvents;
 import io.coffer.gateway.feature.event.sender.EventTarget;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +24,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin event}. */
 @Command(
@@ -26,11 +32,28 @@ import tools.jackson.databind.json.JsonMapper;
                 "The targets of bucket notifications, and the events that wait for them. A tenant adds --account - to the commands for targets.",
         synopsisSubcommandLabel = "COMMAND")
 public final class EventCommand extends Noun {
-    private static final List<String> BACKLOG =
-            List.of("bucket", "target", "waiting", "lost?", "setAside?", "oldest", "delivered", "failure?");
+    private static final Columns<ListedSetAsideEvent> SET_ASIDE = Columns.of(ListedSetAsideEvent.class)
+            .add("bucket", ListedSetAsideEvent::bucket)
+            .add("key", ListedSetAsideEvent::key)
+            .add("event", ListedSetAsideEvent::event)
+            .add("time", ListedSetAsideEvent::time)
+            .add("failure", ListedSetAsideEvent::failure);
 
-    /** For a call that waits for a target. */
+    private static final Columns<EventBacklog> BACKLOG = Columns.of(EventBacklog.class)
+            .add("bucket", EventBacklog::bucket)
+            .add("target", EventBacklog::target)
+            .add("waiting", EventBacklog::waiting)
+            .optional("lost", EventBacklog::lost)
+            .optional("set aside", EventBacklog::setAside)
+            .add("oldest", EventBacklog::oldest)
+            .add("delivered", EventBacklog::delivered)
+            .optional("failure", EventBacklog::failure);
+
+    /** How long the command waits for a call in which the store itself waits for a target. */
     private static final Duration PATIENCE = EventTarget.LONGEST_TIMEOUT.plusMinutes(1);
+
+    /** The sums of all the calls of {@code resend}, with the last failure. */
+    private record Resent(long delivered, long refused, String failure) {}
 
     /** The owner of a target. */
     static final class Owner {
@@ -167,20 +190,19 @@ public final class EventCommand extends Noun {
 
     @Command(name = "targets", description = "List the targets of the cluster, or those that an account may use.")
     int targets(@Mixin Owner owner) throws AdminFailure {
-        return listPages(
-                Map.of(),
-                List.of(
-                        "name",
-                        "kind",
-                        "url",
-                        "format",
-                        owner.account.isEmpty() ? "accounts" : "owner",
-                        "arn",
-                        "setAside?",
-                        "timeout?",
-                        "certificateExpires?",
-                        "warning?"),
-                owner.path());
+        boolean isOfCluster = owner.account.isEmpty();
+        Columns<ListedEventTarget> columns = Columns.of(ListedEventTarget.class)
+                .add("name", ListedEventTarget::name)
+                .add("kind", ListedEventTarget::kind)
+                .add("url", ListedEventTarget::url)
+                .add("format", ListedEventTarget::format)
+                .add(isOfCluster ? "accounts" : "owner", target -> isOfCluster ? target.accounts() : target.owner())
+                .add("arn", ListedEventTarget::arn)
+                .optional("set aside", ListedEventTarget::setAside)
+                .optional("timeout", ListedEventTarget::timeout)
+                .optional("certificate expires", ListedEventTarget::certificateExpires)
+                .optional("warning", ListedEventTarget::warning);
+        return listPages(Map.of(), columns, owner.path());
     }
 
     @Command(name = "test-target", description = "Send a test event, and fail unless the target acknowledges it.")
@@ -198,13 +220,12 @@ public final class EventCommand extends Noun {
         return 0;
     }
 
-    /** Only brokers have warnings, and they are targets of the cluster. */
+    /** Prints the warning of a target of the cluster. The targets of accounts are webhooks, which have none. */
     private void printWarning(String name) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            for (JsonNode target : client.list(Map.of(), "event-targets")) {
-                String warning = target.path("warning").asString("");
-                if (target.path("name").asString().equals(name) && !warning.isEmpty()) {
-                    admin.print("Warning: " + warning);
+            for (ListedEventTarget target : client.list(ListedEventTarget.class, Map.of(), "event-targets")) {
+                if (target.name().equals(name) && !target.warning().isEmpty()) {
+                    admin.print("Warning: " + target.warning());
                 }
             }
         }
@@ -214,7 +235,7 @@ public final class EventCommand extends Noun {
             name = "set-aside",
             description = "List the events that were set aside for a target. --json adds their messages.")
     int setAside(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
-        return listPages(Map.of(), List.of("bucket", "key", "event", "time", "failure"), owner.path(name, "set-aside"));
+        return listPages(Map.of(), SET_ASIDE, owner.path(name, "set-aside"));
     }
 
     @Command(
@@ -229,20 +250,17 @@ public final class EventCommand extends Noun {
             client.waitUpTo(PATIENCE);
             String after = "";
             do {
-                JsonNode part = client.post(Map.of("after", after), owner.path(name, "resend"));
-                delivered += part.path("delivered").asLong();
-                if (part.path("refused").asLong() > 0) {
-                    refused += part.path("refused").asLong();
-                    failure = part.path("failure").asString();
+                ResentEvents part = Answers.read(
+                        ResentEvents.class, client.post(Map.of("after", after), owner.path(name, "resend")));
+                delivered += part.delivered();
+                if (part.refused() > 0) {
+                    refused += part.refused();
+                    failure = part.failure();
                 }
-                after = part.path("next").asString();
+                after = part.next();
             } while (!after.isEmpty());
         }
-        admin.print(JsonMapper.shared()
-                .createObjectNode()
-                .put("delivered", delivered)
-                .put("refused", refused)
-                .put("failure", failure));
+        admin.print(new Resent(delivered, refused, failure));
         return refused == 0 ? 0 : 1;
     }
 
@@ -269,7 +287,8 @@ public final class EventCommand extends Noun {
             return listPages(Map.of(), BACKLOG, "buckets", bucket, "events");
         }
         try (AdminClient client = admin.client()) {
-            admin.print(client.get("events"), Map.of("backlogs", BACKLOG));
+            JsonNode answer = client.get("events");
+            admin.print(answer, Answers.read(EventBacklogs.class, answer).backlogs(), BACKLOG);
         }
         return 0;
     }

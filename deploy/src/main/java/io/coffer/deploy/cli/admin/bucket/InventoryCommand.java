@@ -1,8 +1,9 @@
 package io.coffer.deploy.cli.admin.bucket;
 
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.gateway.api.admin.inventory.InventoryRoutes.ListedInventory;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -13,8 +14,15 @@ import picocli.CommandLine.Parameters;
         description = "The reports of bucket inventories, which are configured through S3.",
         synopsisSubcommandLabel = "COMMAND")
 public final class InventoryCommand extends Noun {
-    private static final List<String> COLUMNS =
-            List.of("bucket", "id", "destination", "state", "lastReport", "rows", "next", "failure?");
+    private static final Columns<ListedInventory> COLUMNS = Columns.of(ListedInventory.class)
+            .add("bucket", ListedInventory::bucket)
+            .add("id", ListedInventory::id)
+            .add("destination", ListedInventory::destination)
+            .add("state", ListedInventory::state)
+            .add("last report", ListedInventory::lastReport)
+            .add("rows", ListedInventory::rows)
+            .add("next", ListedInventory::next)
+            .optional("failure", ListedInventory::failure);
 
     @Command(
             name = "list",

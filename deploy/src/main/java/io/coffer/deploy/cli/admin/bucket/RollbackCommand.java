@@ -76,7 +76,7 @@ final class RollbackCommand implements Callable<Integer> {
                     return 0;
                 }
             } else if (options.dryRun) {
-                admin.print(plan.json());
+                admin.print(plan.total());
             }
             if (options.dryRun) {
                 return 0;
@@ -85,7 +85,7 @@ final class RollbackCommand implements Callable<Integer> {
                 Confirmation.insist(admin, "Start the rollback?");
             }
             return new RollbackWatch(admin, client)
-                    .report(client.post(order, "buckets", plan.exactName(bucket), "rollback"), !noWait);
+                    .report(client.post(order, "buckets", plan.total().exactName(), "rollback"), !noWait);
         }
     }
 }

@@ -2,10 +2,13 @@ package io.coffer.deploy.cli.admin.bucket;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import io.coffer.deploy.cli.admin.shared.PagePrinter;
+import io.coffer.deploy.cli.admin.shared.PagedTable;
+import io.coffer.deploy.cli.admin.shared.Table;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.search.SearchRoutes.FoundObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +16,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin search}. */
 @Command(
@@ -21,7 +23,12 @@ import tools.jackson.databind.JsonNode;
         description = "Find objects by their metadata, and manage the search indexes of buckets.",
         synopsisSubcommandLabel = "COMMAND")
 public final class SearchCommand extends Noun {
-    private static final List<String> COLUMNS = List.of("key", "sizeBytes", "modified", "tags", "metadata");
+    private static final Columns<FoundObject> COLUMNS = Columns.of(FoundObject.class)
+            .add("key", FoundObject::key)
+            .bytes("size", FoundObject::sizeBytes)
+            .add("modified", FoundObject::modified)
+            .add("tags", found -> Table.json(found.tags()))
+            .add("metadata", found -> Table.json(found.metadata()));
     private static final String INDEX = "search-index";
 
     /** The options of {@code find}. */
@@ -104,18 +111,17 @@ public final class SearchCommand extends Noun {
             throw misuse("--limit must not be negative");
         }
         Map<String, Object> parameters = conditions.parameters();
-        PagePrinter printer = new PagePrinter(admin, COLUMNS);
+        PagedTable<FoundObject> table = new PagedTable<>(admin, COLUMNS);
         try (AdminClient client = admin.client()) {
             for (long left = limit == 0 ? Long.MAX_VALUE : limit; left > 0; ) {
                 parameters.put("limit", Math.min(left, AdminRequest.MAX_LIMIT));
-                JsonNode page = client.getWith(parameters, "buckets", bucket, "search");
-                printer.print(page.path("items"));
-                String next = page.path("next").asString("");
-                parameters.put("after", next);
-                left = next.isEmpty() ? 0 : left - page.path("items").size();
+                AdminClient.Page page = client.page("GET", parameters, "buckets", bucket, "search");
+                table.print(page.items());
+                parameters.put("after", page.next());
+                left = page.next().isEmpty() ? 0 : left - page.items().size();
             }
         }
-        printer.end();
+        table.end();
         return 0;
     }
 

@@ -3,9 +3,14 @@ package io.coffer.deploy.cli.admin.bucket;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.recovery.TimelineRoutes.BucketTimeline;
+import io.coffer.gateway.api.admin.recovery.TimelineRoutes.TimelineStep;
+import io.coffer.gateway.api.admin.recovery.TimelineRoutes.UnusualLosses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +22,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin bucket timeline}. */
 @Command(
@@ -25,6 +29,21 @@ import tools.jackson.databind.node.ObjectNode;
         description =
                 "Show the writes and losses of a bucket with a recovery window, and the moment before the losses of each step.")
 final class TimelineCommand implements Callable<Integer> {
+    private static final Columns<TimelineStep> STEPS = Columns.of(TimelineStep.class)
+            .add("time", TimelineStep::time)
+            .add("writes", TimelineStep::writes)
+            .bytes("written", TimelineStep::writtenBytes)
+            .add("losses", TimelineStep::losses)
+            .bytes("lost", TimelineStep::lostBytes)
+            .add("before", TimelineStep::before)
+            .add("actor", TimelineStep::actor);
+
+    private static final Columns<UnusualLosses> UNUSUAL_LOSSES = Columns.of(UnusualLosses.class)
+            .add("before", UnusualLosses::before)
+            .add("losses", UnusualLosses::losses)
+            .bytes("lost", UnusualLosses::lostBytes)
+            .add("actors", UnusualLosses::actors);
+
     @ParentCommand
     private Noun buckets;
 
@@ -55,36 +74,31 @@ final class TimelineCommand implements Callable<Integer> {
     public Integer call() throws AdminFailure {
         Map<String, Object> range = Noun.given("from", from, "to", to, "step", step);
         try (AdminClient client = buckets.admin.client()) {
-            JsonNode timeline = client.getWith(range, "buckets", bucket, "timeline");
+            JsonNode answer = client.getWith(range, "buckets", bucket, "timeline");
             Invocation admin = buckets.admin;
-            JsonNode unusual = admin.printsJson() ? null : ((ObjectNode) timeline).remove("unusualLosses");
-            admin.print(
-                    timeline,
-                    Map.of(
-                            "steps",
-                            List.of("time", "writes", "writtenBytes", "losses", "lostBytes", "before", "actor")));
-            if (!admin.printsJson()) {
-                printRuns(timeline);
+            if (admin.printsJson()) {
+                admin.print(answer);
+                return 0;
             }
-            if (unusual != null && !unusual.isEmpty()) {
+            BucketTimeline timeline = Answers.read(BucketTimeline.class, answer);
+            admin.print(answer, timeline.steps(), STEPS);
+            printRuns(timeline);
+            if (!timeline.unusualLosses().isEmpty()) {
                 admin.print("\nUnusual losses:");
-                admin.print(unusual, List.of("before", "losses", "lostBytes", "actors"));
+                admin.write(UNUSUAL_LOSSES.format(timeline.unusualLosses()));
             }
         }
         return 0;
     }
 
-    /** The moment of a later step lies amid an attack that spans several steps, so this names the one before the first. */
-    private void printRuns(JsonNode timeline) {
-        Duration length = Duration.ofSeconds(timeline.path("stepSeconds").asLong(0));
+    /** Prints the moment before each run of consecutive steps with losses. The moments of its later steps lie in the middle of the attack. */
+    private void printRuns(BucketTimeline timeline) {
+        Duration length = Duration.ofSeconds(timeline.stepSeconds());
         List<List<LossStep>> runs = new ArrayList<>();
-        for (JsonNode item : timeline.path("steps")) {
-            // The moment before a repair has the thief's data.
-            if (item.path("losses").asLong(0) > 0
-                    && !item.path("actor").asString("").equals(BucketActivity.ROLLBACK)) {
-                LossStep step = new LossStep(
-                        Instant.parse(item.path("time").asString("")),
-                        Instant.parse(item.path("before").asString("")));
+        for (TimelineStep item : timeline.steps()) {
+            // The losses of a rollback are left out, because the moment before them has the thief's data.
+            if (item.losses() > 0 && !item.actor().equals(BucketActivity.ROLLBACK)) {
+                LossStep step = new LossStep(Instant.parse(item.time()), Instant.parse(item.before()));
                 if (runs.isEmpty() || !step.continues(runs.getLast().getLast(), length)) {
                     runs.add(new ArrayList<>());
                 }

@@ -41,16 +41,16 @@ final class UndeleteCommand implements Callable<Integer> {
             question.put("undelete", true);
             RollbackPlan plan = RollbackPlan.ask(admin, client, bucket, question);
             if (!admin.printsJson()) {
-                plan.print(admin, plan.json().path("to").asString(""), null);
+                plan.print(admin, plan.total().to(), null);
             } else if (options.dryRun) {
-                admin.print(plan.json());
+                admin.print(plan.total());
             }
             if (options.dryRun) {
                 return 0;
             }
             confirmation.ask(admin, "Bring the bucket back?");
             return new RollbackWatch(admin, client)
-                    .report(client.post(order, "buckets", plan.exactName(bucket), "undelete"), true);
+                    .report(client.post(order, "buckets", plan.total().exactName(), "undelete"), true);
         }
     }
 }

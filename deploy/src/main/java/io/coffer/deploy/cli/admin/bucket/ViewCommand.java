@@ -2,22 +2,27 @@ package io.coffer.deploy.cli.admin.bucket;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import java.util.List;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes.ListedView;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin bucket view}. */
 @Command(name = "view", description = "Read-only buckets that show a moment of a recovery window.")
 final class ViewCommand {
+    private static final Columns<ListedView> COLUMNS = Columns.of(ListedView.class)
+            .add("name", ListedView::name)
+            .add("bucket", ListedView::bucket)
+            .add("at", ListedView::at)
+            .add("expires", ListedView::expires);
+
     @ParentCommand
     private Noun buckets;
 
@@ -42,11 +47,7 @@ final class ViewCommand {
             throws AdminFailure {
         Map<String, Object> wanted = Noun.given("name", name, "at", at, "lifetime", lifetime);
         try (AdminClient client = buckets.admin.client()) {
-            JsonNode view = client.post(wanted, "buckets", bucket, "views");
-            if (!buckets.admin.printsJson() && view.path("warning").asString("").isEmpty()) {
-                ((ObjectNode) view).remove("warning");
-            }
-            buckets.admin.print(view);
+            buckets.admin.printWithoutEmptyTexts(client.post(wanted, "buckets", bucket, "views").asObject());
         }
         return 0;
     }
@@ -58,7 +59,7 @@ final class ViewCommand {
                     bucket.isEmpty()
                             ? client.list(Map.of(), "views")
                             : client.list(Map.of(), "buckets", bucket, "views"),
-                    List.of("name", "bucket", "at", "expires"));
+                    COLUMNS);
         }
         return 0;
     }

@@ -1,5 +1,6 @@
 package io.coffer.deploy.cli.admin.bucket;
 
+import io.coffer.common.unit.DataSize;
 import io.coffer.common.unit.Durations;
 import io.coffer.common.unit.Moments;
 import io.coffer.deploy.cli.admin.client.AdminClient;
@@ -8,12 +9,12 @@ import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
 import io.coffer.deploy.cli.admin.shared.MomentOption;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.recovery.WindowRoutes.ShownWindow;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,8 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin bucket window}. */
 @Command(
@@ -58,6 +58,10 @@ final class WindowCommand implements Callable<Integer> {
     @Mixin
     private Confirmation confirmation = new Confirmation();
 
+    /** The lines that describe a window to a person. */
+    private record Description(
+            String bucket, String window, String earliest, long keptVersions, long keptBytes, String deleted, String warning) {}
+
     @Override
     public Integer call() throws AdminFailure {
         Invocation admin = buckets.admin;
@@ -75,48 +79,47 @@ final class WindowCommand implements Callable<Integer> {
         }
         try (AdminClient client = admin.client()) {
             if (length != null) {
-                JsonNode returning = client.sendWith(
-                                "PUT", Map.of(), Map.of("length", length), "buckets", bucket, "window")
-                        .path("returningBytes");
-                if (returning.asLong(0) > 0) {
-                    admin.warn("about " + Table.text("returningBytes", returning) + " now come back from remote tiers");
+                JsonNode changed =
+                        client.sendWith("PUT", Map.of(), Map.of("length", length), "buckets", bucket, "window");
+                long returning = Answers.read(ShownWindow.class, changed).returningBytes();
+                if (returning > 0) {
+                    admin.warn("about " + DataSize.ofBytes(returning).rounded() + " now come back from remote tiers");
                 }
             }
             JsonNode window = client.get("buckets", bucket, "window");
             if (admin.printsJson()) {
                 admin.print(window);
             } else {
-                describe(admin, window);
+                describe(admin, Answers.read(ShownWindow.class, window));
             }
         }
         return 0;
     }
 
-    private static void describe(Invocation admin, JsonNode window) {
-        ObjectNode shown = JsonNodeFactory.instance
-                .objectNode()
-                .put("bucket", window.path("bucket").asString(""))
-                .put("window", span(window.path("lengthSeconds")));
-        Stream.of("earliest", "keptVersions", "keptBytes", "deleted", "warning")
-                .filter(name -> !window.path(name).asString("").isEmpty())
-                .forEach(name -> shown.set(name, window.path(name)));
-        admin.print(shown);
-        String from = window.path("nextLengthFrom").asString("");
+    private static void describe(Invocation admin, ShownWindow window) {
+        admin.printWithoutEmptyTexts(JsonMapper.shared()
+                .valueToTree(new Description(
+                        window.bucket(),
+                        span(window.lengthSeconds()),
+                        window.earliest(),
+                        window.keptVersions(),
+                        window.keptBytes(),
+                        window.deleted(),
+                        window.warning())));
+        String from = window.nextLengthFrom();
         if (!from.isEmpty()) {
             admin.print(
-                    shown.has("deleted")
+                    !window.deleted().isEmpty()
                             ? "\nThe bucket is kept until about " + from + "."
                             : "\nThe change to %s waits until about %s, because no single key can give up kept data early.\nUntil then the window stays at %s. Setting that length again withdraws the change."
                                     .formatted(
-                                            span(window.path("nextLengthSeconds")),
+                                            span(window.nextLengthSeconds()),
                                             from,
-                                            span(window.path("lengthSeconds"))));
+                                            span(window.lengthSeconds())));
         }
     }
 
-    static String span(JsonNode seconds) {
-        return seconds.asLong(0) == 0
-                ? "off"
-                : Durations.print(Duration.ofSeconds(seconds.asLong(0))).replace(" ", "");
+    static String span(long seconds) {
+        return seconds == 0 ? "off" : Durations.print(Duration.ofSeconds(seconds)).replace(" ", "");
     }
 }

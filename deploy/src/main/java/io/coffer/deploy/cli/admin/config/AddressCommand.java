@@ -2,10 +2,12 @@ package io.coffer.deploy.cli.admin.config;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
-import io.coffer.deploy.cli.admin.shared.Table;
-import java.util.List;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.domain.SharedAddressRoutes.ListedAddress;
+import io.coffer.gateway.api.admin.domain.SharedAddressRoutes.SharedEndpoint;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,12 @@ import tools.jackson.databind.JsonNode;
         synopsisSubcommandLabel = "COMMAND")
 public final class AddressCommand extends Noun {
     private static final String PATH = "shared-addresses";
+
+    private static final Columns<ListedAddress> COLUMNS = Columns.of(ListedAddress.class)
+            .add("address", ListedAddress::address)
+            .add("holders", ListedAddress::holders)
+            .add("candidates", ListedAddress::candidates)
+            .add("router id", ListedAddress::routerId);
 
     @Command(name = "list", description = "List the shared addresses, their holders, and the hosts that can hold them.")
     int list() throws AdminFailure {
@@ -80,17 +88,18 @@ public final class AddressCommand extends Noun {
         return 0;
     }
 
-    private int show(JsonNode shared) {
+    private int show(JsonNode answer) {
         if (admin.printsJson()) {
-            admin.print(shared);
+            admin.print(answer);
             return 0;
         }
-        String name = shared.path("name").asString();
+        SharedEndpoint shared = Answers.read(SharedEndpoint.class, answer);
+        String name = shared.name();
         admin.print(name.isEmpty() ? "There is no shared name.\n" : "The shared name is " + name + ".\n");
-        if (shared.path("addresses").isEmpty()) {
+        if (shared.addresses().isEmpty()) {
             admin.print("There are no shared addresses.");
         } else {
-            admin.write(Table.of(shared.path("addresses"), List.of("address", "holders", "candidates", "routerId")));
+            admin.write(COLUMNS.format(shared.addresses()));
         }
         return 0;
     }

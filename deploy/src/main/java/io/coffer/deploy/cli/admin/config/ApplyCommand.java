@@ -8,6 +8,7 @@ import io.coffer.deploy.declared.Plan;
 import io.coffer.deploy.declared.StateFile;
 import io.coffer.deploy.declared.Store;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
@@ -15,7 +16,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin apply}. */
 @Command(
@@ -41,6 +41,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private final S3Options s3 = new S3Options();
 
+    /** The output with {@code --json}. */
+    private record Outcome(List<Plan.Change> changes, boolean applied) {}
+
     @Override
     public Integer call() throws AdminFailure, IOException {
         StateFile state = StateFile.read(file, admin.connection().environment());
@@ -53,10 +56,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 applied = apply(plan);
             } finally {
                 if (admin.printsJson()) {
-                    admin.print(JsonMapper.shared()
-                            .createObjectNode()
-                            .putPOJO("changes", plan.changes())
-                            .put("applied", applied));
+                    admin.print(new Outcome(plan.changes(), applied));
                 }
             }
         }

@@ -4,6 +4,8 @@ import io.coffer.common.io.GivenFile;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.monitoring.BrandingRoutes.ClusterBranding;
 import io.coffer.gateway.feature.branding.Logo;
 import java.io.IOException;
 import java.util.Base64;
@@ -12,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin branding}. */
@@ -27,9 +28,10 @@ public final class BrandingCommand extends Noun {
     int show(@Option(names = "--tenant", paramLabel = "NAME", description = TENANT) @Nullable String tenant)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            ObjectNode branding = (ObjectNode) client.get(path(tenant));
+            ObjectNode branding = client.get(path(tenant)).asObject();
             if (!admin.printsJson()) {
-                branding.put("logo", branding.path("logo").asString("").replaceFirst("^data:([^;]*);.*", "$1"));
+                String logo = Answers.read(ClusterBranding.class, branding).logo();
+                branding.put("logo", logo.replaceFirst("^data:([^;]*);.*", "$1"));
             }
             admin.print(branding);
         }
@@ -55,13 +57,14 @@ public final class BrandingCommand extends Noun {
         try (AdminClient client = admin.client()) {
             String image = logo == null ? null : dataUrl(logo);
             client.edit(() -> {
-                JsonNode now = client.get(path(tenant));
+                // The answer for a tenant has the same members, and its host names too.
+                ClusterBranding now = client.get(ClusterBranding.class, path(tenant));
                 client.replace(
-                        now.path("revision").asString(""),
+                        now.revision(),
                         Map.of(
-                                "name", name == null ? now.path("name").asString("") : name,
-                                "accent", accent == null ? now.path("accent").asString("") : accent,
-                                "logo", image == null ? now.path("logo").asString("") : image),
+                                "name", name == null ? now.name() : name,
+                                "accent", accent == null ? now.accent() : accent,
+                                "logo", image == null ? now.logo() : image),
                         path(tenant));
             });
         }

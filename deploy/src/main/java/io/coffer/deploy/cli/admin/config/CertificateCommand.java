@@ -2,9 +2,16 @@ package io.coffer.deploy.cli.admin.config;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.PemFile;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.monitoring.HealthOperations.ListedCertificate;
+import io.coffer.gateway.api.admin.setup.AuthorityRoutes.CertificatePin;
+import io.coffer.gateway.api.admin.setup.AuthorityRoutes.CertificatePins;
+import io.coffer.gateway.api.admin.setup.AuthorityRoutes.CertificateSwitch;
+import io.coffer.gateway.api.admin.setup.AuthorityRoutes.Roots;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -26,9 +33,26 @@ public final class CertificateCommand extends Noun {
     private static final Duration POLL = Duration.ofMillis(250);
     private static final int MAX_POLLS = 240;
 
+    private static final Columns<ListedCertificate> CERTIFICATES = Columns.of(ListedCertificate.class)
+            .add("kind", ListedCertificate::kind)
+            .add("name", ListedCertificate::name)
+            .optional("node", ListedCertificate::node)
+            .add("expires", ListedCertificate::expires)
+            .add("state", ListedCertificate::state)
+            .optional("next renewal", ListedCertificate::nextRenewal)
+            .optional("last error", ListedCertificate::lastError);
+
+    private static final Columns<CertificatePin> PINS = Columns.of(CertificatePin.class)
+            .add("host", CertificatePin::host)
+            .add("sha256", CertificatePin::sha256)
+            .add("sha1", CertificatePin::sha1);
+
+    /** The output of {@code switch} with {@code --json}. */
+    private record Switched(boolean authority, boolean keys, List<CertificatePin> pins) {}
+
     @Command(name = "list", description = "List the certificates, except those of dataservers, which renew themselves.")
     int list() throws AdminFailure {
-        return list("certificates", List.of("kind", "name", "node?", "expires", "state", "nextRenewal?", "lastError?"));
+        return list("certificates", CERTIFICATES);
     }
 
     @Command(
@@ -41,7 +65,7 @@ public final class CertificateCommand extends Noun {
             if (admin.printsJson()) {
                 admin.print(authority);
             } else {
-                admin.write(authority.path("certificate").asString());
+                admin.write(Answers.read(Roots.class, authority).certificate());
             }
         }
         return 0;
@@ -54,26 +78,27 @@ public final class CertificateCommand extends Noun {
     int switchOver(@Mixin Confirmation confirmation) throws AdminFailure, InterruptedException {
         confirmation.ask(admin, "Clients that lack the new root or pin a former key will stop working. Switch now?");
         try (AdminClient client = admin.client()) {
-            JsonNode changes = client.post(Map.of(), "certificates", "switch");
-            JsonNode state = client.get("certificates", "pins");
-            for (int polls = 0; state.path("overlap").asBoolean(); polls++) {
+            CertificateSwitch changes =
+                    Answers.read(CertificateSwitch.class, client.post(Map.of(), "certificates", "switch"));
+            CertificatePins state = client.get(CertificatePins.class, "certificates", "pins");
+            for (int polls = 0; state.overlap(); polls++) {
                 if (polls == MAX_POLLS) {
                     throw new AdminFailure(
                             "the switch is ordered, but no metaserver has finished it yet: check 'coffer admin status', and run this command again for the new pins");
                 }
                 Thread.sleep(POLL);
-                state = client.get("certificates", "pins");
+                state = client.get(CertificatePins.class, "certificates", "pins");
             }
             if (admin.printsJson()) {
-                admin.print(changes.asObject().set("pins", state.path("pins")));
+                admin.print(new Switched(changes.authority(), changes.keys(), state.pins()));
             } else {
-                tell(changes.path("authority").asBoolean(), changes.path("keys").asBoolean(), state.path("pins"));
+                tell(changes.authority(), changes.keys(), state.pins());
             }
         }
         return 0;
     }
 
-    private void tell(boolean authority, boolean keys, JsonNode pins) {
+    private void tell(boolean authority, boolean keys, List<CertificatePin> pins) {
         if (keys) {
             admin.write(
                     "The default host keys of SFTP change, and so does a self-signed certificate (keys/certificate.pem). Give their clients the new ones.\n");
@@ -86,7 +111,7 @@ public final class CertificateCommand extends Noun {
         }
         if (!pins.isEmpty()) {
             admin.write("Clients that pin a certificate need these values, Proxmox SHA-256 and Veeam SHA-1:\n");
-            admin.print(pins, List.of("host", "sha256", "sha1"));
+            admin.write(PINS.format(pins));
         }
     }
 

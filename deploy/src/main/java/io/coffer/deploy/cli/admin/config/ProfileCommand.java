@@ -2,9 +2,15 @@ package io.coffer.deploy.cli.admin.config;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.LevelOptions;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.profile.LevelOperations.EffectiveSwitch;
+import io.coffer.gateway.api.admin.profile.LevelOperations.LevelSwitches;
+import io.coffer.gateway.api.admin.profile.ProfileOperations.ListedProfile;
+import io.coffer.gateway.api.admin.profile.ProfileOperations.ListedSwitch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +23,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code coffer admin profile}. */
 @Command(
@@ -29,6 +33,23 @@ import tools.jackson.databind.node.JsonNodeFactory;
 public final class ProfileCommand extends Noun {
     private static final String PROFILE = "profile";
 
+    private static final Columns<ListedProfile> PROFILES = Columns.of(ListedProfile.class)
+            .add("name", ListedProfile::name)
+            .add("version", ListedProfile::version)
+            .add("built in", ListedProfile::builtIn);
+
+    private static final Columns<ListedSwitch> SWITCHES = Columns.of(ListedSwitch.class)
+            .add("name", ListedSwitch::name)
+            .add("level", ListedSwitch::level)
+            .add("guard", ListedSwitch::guard)
+            .add("default value", ListedSwitch::defaultValue)
+            .add("values", ListedSwitch::values);
+
+    private static final Columns<EffectiveSwitch> EFFECTIVE = Columns.of(EffectiveSwitch.class)
+            .add("name", EffectiveSwitch::name)
+            .add("value", EffectiveSwitch::value)
+            .add("source", EffectiveSwitch::source);
+
     /** @param level null for the cluster */
     private static String[] path(@Nullable LevelOptions level) {
         return level == null ? new String[] {PROFILE} : level.path(PROFILE);
@@ -36,12 +57,12 @@ public final class ProfileCommand extends Noun {
 
     @Command(name = "list", description = "List profiles.")
     int list() throws AdminFailure {
-        return list("profiles", List.of("name", "version", "builtIn"));
+        return list("profiles", PROFILES);
     }
 
     @Command(name = "switches", description = "List all profile settings.")
     int switches() throws AdminFailure {
-        return list("switches", List.of("name", "level", "guard", "defaultValue", "values"));
+        return list("switches", SWITCHES);
     }
 
     @Command(name = "show", description = "Show a profile, or the settings in effect at a level and their origin.")
@@ -152,31 +173,30 @@ public final class ProfileCommand extends Noun {
         return 0;
     }
 
-    private void printProfile(JsonNode profile) {
+    private void printProfile(JsonNode answer) {
         if (admin.printsJson()) {
-            admin.print(profile);
+            admin.print(answer);
             return;
         }
-        admin.print(
-                profile.path("name").asString() + "@" + profile.path("version").asInt());
-        profile.path("switches").forEachEntry((name, value) -> admin.print("  " + name + "=" + value.asString()));
+        ListedProfile profile = Answers.read(ListedProfile.class, answer);
+        admin.print(profile.name() + "@" + profile.version());
+        profile.switches().forEach((name, value) -> admin.print("  " + name + "=" + value));
     }
 
-    private void printLevel(JsonNode level, boolean all) {
+    private void printLevel(JsonNode answer, boolean all) {
         if (admin.printsJson()) {
-            admin.print(level);
+            admin.print(answer);
             return;
         }
-        ArrayNode shown = JsonNodeFactory.instance.arrayNode();
-        level.path("effective")
-                .valueStream()
-                .filter(row -> all || !row.path("source").asString().equals("the default"))
-                .forEach(shown::add);
+        LevelSwitches level = Answers.read(LevelSwitches.class, answer);
+        List<EffectiveSwitch> shown = level.effective().stream()
+                .filter(row -> all || !row.source().equals("the default"))
+                .toList();
         if (shown.isEmpty()) {
             admin.print("All switches have their defaults.");
         } else {
-            admin.print(shown, List.of("name", "value", "source"));
+            admin.write(EFFECTIVE.format(shown));
         }
-        level.path("notes").forEach(note -> admin.print("\nNote: " + note.asString()));
+        level.notes().forEach(note -> admin.print("\nNote: " + note));
     }
 }

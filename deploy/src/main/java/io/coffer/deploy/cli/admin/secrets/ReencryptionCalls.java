@@ -3,6 +3,7 @@ package io.coffer.deploy.cli.admin.secrets;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.api.admin.renewal.ReencryptionRoutes.ListedReencryption;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -16,22 +17,22 @@ record ReencryptionCalls(Invocation admin) {
     /** Starts the work without a question. Returns the exit code. */
     int start() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            return print(client, client.post(Map.of(), "secrets", "reencrypt"));
+            return print(client.post(Map.of(), "secrets", "reencrypt"));
         }
     }
 
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            return print(client, client.get("secrets", "reencrypt"));
+            return print(client.get("secrets", "reencrypt"));
         }
     }
 
-    private int print(AdminClient client, JsonNode answer) throws AdminFailure {
+    private int print(JsonNode answer) {
         if (admin.printsJson()) {
             admin.print(answer);
             return 0;
         }
-        ListedReencryption state = client.read(ListedReencryption.class, answer);
+        ListedReencryption state = Answers.read(ListedReencryption.class, answer);
         admin.print("Encryption: " + state.summary() + ".");
         if (!state.problem().isEmpty()) {
             admin.print("Problem: " + state.problem());

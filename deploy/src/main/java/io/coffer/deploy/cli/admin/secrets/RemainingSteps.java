@@ -6,14 +6,14 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.ExposedKind;
 import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.Exposure;
+import io.coffer.gateway.api.admin.safeguard.SafeguardRoutes.SafeguardSettings;
 import io.coffer.gateway.feature.exposure.SecretKind;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The end of {@code coffer admin secrets renew}: the result, and the work that is left to the operator. It signs with the new root key.
@@ -21,6 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param yes whether the operator wants no questions
  */
 record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, boolean yes) {
+
+    /** The output with {@code --json}. */
+    private record Outcome(String file, ListedRenewal renewal, List<String> remaining, List<ExposedKind> exposed) {}
 
     @FunctionalInterface
     private interface Work {
@@ -47,8 +50,8 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
     /** The secrets that no renewal has replaced. A failure is only a warning, because it must not hide the state of the renewal. */
     static List<ExposedKind> exposed(Invocation admin) {
         try (AdminClient client = admin.client()) {
-            return client.read(Exposure.class, client.get("secrets", "exposed")).items();
-        } catch (AdminFailure e) {
+            return client.get(Exposure.class, "secrets", "exposed").items();
+        } catch (AdminFailure | Answers.Unreadable e) {
             admin.warn("the secrets that an intruder may still know cannot be listed: " + e.getMessage());
             return List.of();
         }
@@ -56,12 +59,7 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
 
     private void report(List<String> steps, List<ExposedKind> exposed) {
         if (admin.printsJson()) {
-            JsonMapper json = JsonMapper.shared();
-            ObjectNode result = json.createObjectNode().put("file", keys.file().getPath());
-            result.set("renewal", json.valueToTree(renewal));
-            steps.forEach(result.putArray("remaining")::add);
-            result.set("exposed", json.valueToTree(exposed));
-            admin.print(result);
+            admin.print(new Outcome(keys.file().getPath(), renewal, steps, exposed));
             return;
         }
         admin.print("\nThe secrets are renewed. These steps remain:");
@@ -103,11 +101,11 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
         return steps;
     }
 
-    /** A failure must not hide the result of the renewal. */
+    /** Whether approvals are on. It is false if the call fails, because that must not hide the result of the renewal. */
     private boolean needsApprovals() {
         try (AdminClient client = admin.client()) {
-            return client.get("safeguards").path("approvals").asBoolean(false);
-        } catch (AdminFailure _) {
+            return client.get(SafeguardSettings.class, "safeguards").approvals();
+        } catch (AdminFailure | Answers.Unreadable _) {
             return false;
         }
     }
@@ -119,7 +117,7 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
                 && Confirmation.agrees(admin.terminal(), "\n" + question);
     }
 
-    /** The message keeps an operator from renewing again because of a later failure. */
+    /** Runs a follow-up command. If it fails, the warning says that the renewal itself has succeeded, so that nobody repeats it. */
     private int attempt(String command, Work work) {
         String cause;
         try {
@@ -127,7 +125,7 @@ record RemainingSteps(Invocation admin, SavedKeys keys, ListedRenewal renewal, b
                 return 0;
             }
             cause = "a step has failed";
-        } catch (AdminFailure e) {
+        } catch (AdminFailure | Answers.Unreadable e) {
             cause = String.valueOf(e.getMessage());
         }
         admin.warn("the secrets are renewed, but 'coffer admin secrets " + command + "' must be run again: " + cause);

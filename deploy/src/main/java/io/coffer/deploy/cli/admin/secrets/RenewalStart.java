@@ -5,6 +5,7 @@ import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PreparedRenewal;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The start of {@code coffer admin secrets renew}: it finds the renewal of an earlier run, or prepares a new one.
@@ -44,9 +43,9 @@ record RenewalStart(Invocation admin, List<String> trust, boolean yes, boolean d
             return resume(earlier.get());
         }
         try (AdminClient client = admin.client()) {
-            RenewalPlan plan = client.read(
+            RenewalPlan plan = Answers.read(
                     RenewalPlan.class, client.getWith(Map.of("trust", trust), "secrets", "renewal", "plan"));
-            // The addresses that the operator has seen count, even if an intruder changes the map now.
+            // The renewal gets the addresses that the plan shows, so an intruder gains nothing by changing the cluster map now.
             List<String> hosts = plan.trusted().stream()
                     .map(host -> host.name() + "=" + host.address())
                     .toList();
@@ -66,7 +65,7 @@ record RenewalStart(Invocation admin, List<String> trust, boolean yes, boolean d
             }
             SavedKeys keys = SavedKeys.save(
                     directory,
-                    client.read(PreparedRenewal.class, client.post(Map.of("trust", hosts), "secrets", "renewal")));
+                    Answers.read(PreparedRenewal.class, client.post(Map.of("trust", hosts), "secrets", "renewal")));
             admin.note("The new keys are saved in " + keys.file() + ". The renewal continues if you end this command.");
             return Optional.of(keys);
         }
@@ -116,7 +115,7 @@ record RenewalStart(Invocation admin, List<String> trust, boolean yes, boolean d
         if (!admin.printsJson()) {
             admin.print(RenewalText.plan(plan));
         } else if (dryRun) {
-            admin.print(JsonMapper.shared().<JsonNode>valueToTree(plan));
+            admin.print(plan);
         }
         ListedRenewal last = status.renewal();
         if (last != null && last.running()) {

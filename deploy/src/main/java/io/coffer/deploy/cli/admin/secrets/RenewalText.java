@@ -1,17 +1,16 @@
 package io.coffer.deploy.cli.admin.secrets;
 
 import io.coffer.common.renewal.Renewal;
-import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PlannedHost;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewalPlan;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewedHost;
+import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewedNode;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
 import io.coffer.gateway.api.admin.safeguard.ExposureRoutes.ExposedKind;
 import java.util.List;
 import java.util.stream.Collectors;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 
 /** The plan and the progress of a renewal, for people. */
 final class RenewalText {
@@ -34,6 +33,19 @@ final class RenewalText {
 
             The store serves meanwhile, but a client that uses one of the ended keys stops.""";
 
+    private static final Columns<PlannedHost> HOSTS = Columns.of(PlannedHost.class)
+            .add("host", PlannedHost::name)
+            .add("address", PlannedHost::address)
+            .add("nodes", host -> String.join(", ", host.nodes()));
+
+    private static final Columns<NodeOfHost> FINGERPRINTS = Columns.of(NodeOfHost.class)
+            .add("host", row -> row.host.name())
+            .add("address", row -> row.host.address())
+            .add("node", row -> row.node.name())
+            .add("fingerprint", row -> row.node.fingerprint());
+
+    private record NodeOfHost(RenewedHost host, RenewedNode node) {}
+
     private RenewalText() {}
 
     static String plan(RenewalPlan plan) {
@@ -50,12 +62,7 @@ final class RenewalText {
     }
 
     private static String hosts(List<PlannedHost> hosts) {
-        ArrayNode rows = JsonMapper.shared().createArrayNode();
-        hosts.forEach(host -> rows.addObject()
-                .put("host", host.name())
-                .put("address", host.address())
-                .put("nodes", String.join(", ", host.nodes())));
-        return Table.of(rows, List.of("host", "address", "nodes")).indent(2);
+        return HOSTS.format(hosts).indent(2);
     }
 
     static String step(ListedRenewal renewal) {
@@ -139,17 +146,12 @@ final class RenewalText {
     }
 
     private static String fingerprints(List<RenewedHost> hosts) {
-        ArrayNode rows = JsonMapper.shared().createArrayNode();
-        hosts.forEach(host -> host.nodes()
-                .forEach(node -> rows.addObject()
-                        .put("host", host.name())
-                        .put("address", host.address())
-                        .put("node", node.name())
-                        .put("fingerprint", node.fingerprint())));
-        return Table.of(rows, List.of("host", "address", "node", "fingerprint"));
+        return FINGERPRINTS.format(hosts.stream()
+                .flatMap(host -> host.nodes().stream().map(node -> new NodeOfHost(host, node)))
+                .toList());
     }
 
-    /** An intruder may have written the names and the problem. */
+    /** Replaces control characters, because an intruder may have written the text. */
     private static String plain(String text) {
         return text.replaceAll("\\p{Cc}", "?");
     }

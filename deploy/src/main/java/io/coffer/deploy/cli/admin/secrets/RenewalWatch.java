@@ -4,6 +4,7 @@ import io.coffer.common.renewal.RenewalStep;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Invocation;
+import io.coffer.deploy.client.Answers;
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
@@ -18,7 +19,7 @@ final class RenewalWatch implements AutoCloseable {
     /** The command gives up after so long without an answer, or with an obstacle. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** A host that runs is named only if a step has waited so long for it. */
+    /** The command warns about a running host only after a step has waited so long for it. */
     private static final Duration USUAL_STEP = Duration.ofSeconds(20);
 
     private static final long FIRST_PAUSE_MILLIS = 50;
@@ -43,7 +44,7 @@ final class RenewalWatch implements AutoCloseable {
     }
 
     static SecretsStatus status(AdminClient client) throws AdminFailure {
-        return client.read(SecretsStatus.class, client.get("secrets"));
+        return client.get(SecretsStatus.class, "secrets");
     }
 
     /** Returns the finished renewal, as a call with its root key has shown it. */
@@ -53,7 +54,7 @@ final class RenewalWatch implements AutoCloseable {
             ListedRenewal seen;
             try {
                 seen = look();
-            } catch (AdminFailure e) {
+            } catch (AdminFailure | Answers.Unreadable e) {
                 admin.progress("Waiting for the store: " + e.getMessage());
                 requirePatience(soundNanos, "the state of the renewal is unknown: " + e.getMessage());
                 Thread.sleep(pause);
@@ -81,7 +82,7 @@ final class RenewalWatch implements AutoCloseable {
         }
     }
 
-    /** The new key is not tried while the former one serves, because each refusal is audited. */
+    /** Reads the state of the renewal. The new key is not tried while the former one works, because each refusal is audited. */
     private @Nullable ListedRenewal look() throws AdminFailure {
         if (!newKeyWorks) {
             try {
@@ -121,7 +122,7 @@ final class RenewalWatch implements AutoCloseable {
                 .contains(failure.code());
     }
 
-    /** Prints the news, and returns the obstacle; empty if there is none. */
+    /** Prints a new step or warning, and returns the obstacle; empty if there is none. */
     private String show(ListedRenewal seen) {
         if (seen.step() != step) {
             step = seen.step();

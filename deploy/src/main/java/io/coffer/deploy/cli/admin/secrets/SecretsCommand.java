@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin secrets}. */
 @Command(
@@ -23,6 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
         description = "Renew the secrets of the store after a break-in.",
         synopsisSubcommandLabel = "COMMAND")
 public final class SecretsCommand extends Noun {
+    /** The output of {@code status} with {@code --json}. */
+    private record Status(String renewed, @Nullable ListedRenewal renewal, List<ExposedKind> exposed) {}
 
     @Command(
             name = "renew",
@@ -103,8 +103,7 @@ public final class SecretsCommand extends Noun {
                 ? List.of()
                 : RemainingSteps.exposed(admin);
         if (admin.printsJson()) {
-            ObjectNode result = JsonMapper.shared().valueToTree(status);
-            admin.print(result.set("exposed", JsonMapper.shared().valueToTree(exposed)));
+            admin.print(new Status(status.renewed(), last, exposed));
         } else {
             admin.write(RenewalText.status(status) + RenewalText.exposed(exposed));
         }

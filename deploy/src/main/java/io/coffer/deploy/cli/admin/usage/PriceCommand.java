@@ -3,9 +3,13 @@ package io.coffer.deploy.cli.admin.usage;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.gateway.api.admin.price.ListedPrices;
 import io.coffer.gateway.core.header.Revisions;
+import io.coffer.gateway.feature.price.Item;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +21,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code coffer admin price}. */
 @Command(
@@ -26,9 +29,20 @@ import tools.jackson.databind.json.JsonMapper;
         synopsisSubcommandLabel = "COMMAND")
 public final class PriceCommand extends Noun {
     private static final String FORCE = "Accept that the statements of past months change.";
-    private static final List<String> PRICES_OF_SIZES = List.of("storage", "bytesIn", "bytesOut");
-    private static final List<String> PRICES =
-            List.of("storage", "reads", "writes", "lists", "deletes", "bytesIn", "bytesOut");
+    private static final List<Item> PRICED_BY_SIZE = List.of(Item.STORAGE, Item.BYTES_IN, Item.BYTES_OUT);
+
+    private static final Columns<ListedPrices> COLUMNS = Columns.of(ListedPrices.class)
+            .add("from", ListedPrices::from)
+            .add("currency", ListedPrices::currency)
+            .add("unit", ListedPrices::unit)
+            .add("storage", ListedPrices::storage)
+            .add("reads", ListedPrices::reads)
+            .add("writes", ListedPrices::writes)
+            .add("lists", ListedPrices::lists)
+            .add("deletes", ListedPrices::deletes)
+            .add("bytes in", ListedPrices::bytesIn)
+            .add("bytes out", ListedPrices::bytesOut)
+            .add("policies", list -> Table.json(list.policies()));
 
     /** The fields of a price list. */
     static final class PriceOptions {
@@ -101,18 +115,7 @@ public final class PriceCommand extends Noun {
     int list() throws AdminFailure {
         return list(
                 "prices",
-                List.of(
-                        "from",
-                        "currency",
-                        "unit",
-                        "storage",
-                        "reads",
-                        "writes",
-                        "lists",
-                        "deletes",
-                        "bytesIn",
-                        "bytesOut",
-                        "policies"));
+                COLUMNS);
     }
 
     @Command(name = "set", description = "Set prices from a month on, and keep the others that apply to it.")
@@ -137,21 +140,24 @@ public final class PriceCommand extends Noun {
     }
 
     private void store(AdminClient client, String month, PriceOptions options, boolean force) throws AdminFailure {
-        NavigableMap<String, JsonNode> lists = listsByMonth(client);
-        Map.Entry<String, JsonNode> applying = lists.floorEntry(month);
+        NavigableMap<String, ListedPrices> lists = listsByMonth(client);
+        Map.Entry<String, ListedPrices> applying = lists.floorEntry(month);
         if (applying == null && options.currency.isEmpty()) {
             throw misuse("No price list applies to " + month
                     + " yet, so give all prices and a currency, such as --currency EUR");
         }
-        JsonNode before = applying == null ? JsonMapper.shared().missingNode() : applying.getValue();
-        requireNoReinterpretation(before, options);
         Map<String, Object> list = options.fields();
-        before.forEachEntry(list::putIfAbsent);
-        list.remove("from");
-        list.remove("revision");
-        list.put("policies", changed(before.path("policies"), options.policies));
+        Map<String, String> policies = Map.of();
+        if (applying != null) {
+            ListedPrices before = applying.getValue();
+            requireNoReinterpretation(before, options);
+            fieldsOf(before).forEach(list::putIfAbsent);
+            policies = before.policies();
+        }
+        list.put("policies", changed(policies, options.policies));
         list.put("force", force);
-        String revision = lists.containsKey(month) ? before.path("revision").asString("") : Revisions.NONE;
+        ListedPrices replaced = lists.get(month);
+        String revision = replaced == null ? Revisions.NONE : replaced.revision();
         JsonNode stored = client.replace(revision, list, "prices", month);
         if (stored != null) {
             admin.print(stored);
@@ -163,20 +169,41 @@ public final class PriceCommand extends Noun {
         }
     }
 
-    /** A kept number would be another price in another currency or unit. */
-    private void requireNoReinterpretation(JsonNode before, PriceOptions options) {
-        boolean otherCurrency = differs(before.path("currency"), options.currency);
-        if (!otherCurrency && !differs(before.path("unit"), options.unit)) {
+    /** The request fields that repeat a stored list, without its prices for protection policies. */
+    private static Map<String, Object> fieldsOf(ListedPrices list) {
+        Map<String, Object> fields = given("currency", list.currency(), "unit", list.unit());
+        for (Item item : Item.values()) {
+            fields.putAll(given(item.toString(), price(list, item)));
+        }
+        return fields;
+    }
+
+    private static String price(ListedPrices list, Item item) {
+        return switch (item) {
+            case STORAGE -> list.storage();
+            case READS -> list.reads();
+            case WRITES -> list.writes();
+            case LISTS -> list.lists();
+            case DELETES -> list.deletes();
+            case BYTES_IN -> list.bytesIn();
+            case BYTES_OUT -> list.bytesOut();
+        };
+    }
+
+    /** Refuses a new currency or unit unless all affected prices are given too, because the old numbers would then mean other prices. */
+    private void requireNoReinterpretation(ListedPrices before, PriceOptions options) {
+        boolean otherCurrency = differs(before.currency(), options.currency);
+        if (!otherCurrency && !differs(before.unit(), options.unit)) {
             return;
         }
         List<String> missing = new ArrayList<>();
-        for (String price : otherCurrency ? PRICES : PRICES_OF_SIZES) {
-            if (before.path(price).asString("").matches(".*[1-9].*")
-                    && !options.fields().containsKey(price)) {
-                missing.add("--" + price.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
+        for (Item item : otherCurrency ? List.of(Item.values()) : PRICED_BY_SIZE) {
+            String field = item.toString();
+            if (price(before, item).matches(".*[1-9].*") && !options.fields().containsKey(field)) {
+                missing.add("--" + field.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
             }
         }
-        for (String policy : before.path("policies").propertyNames()) {
+        for (String policy : before.policies().keySet()) {
             if (options.policies.keySet().stream().noneMatch(policy::equalsIgnoreCase)) {
                 missing.add("--policy " + policy + "=PRICE");
             }
@@ -187,20 +214,18 @@ public final class PriceCommand extends Noun {
         }
     }
 
-    private static boolean differs(JsonNode before, String given) {
-        return !given.isEmpty() && !given.strip().equalsIgnoreCase(before.asString(""));
+    private static boolean differs(String before, String given) {
+        return !given.isEmpty() && !given.strip().equalsIgnoreCase(before);
     }
 
-    private static NavigableMap<String, JsonNode> listsByMonth(AdminClient client) throws AdminFailure {
-        NavigableMap<String, JsonNode> lists = new TreeMap<>();
-        client.list(Map.of(), "prices")
-                .forEach(list -> lists.put(list.path("from").asString(), list));
+    private static NavigableMap<String, ListedPrices> listsByMonth(AdminClient client) throws AdminFailure {
+        NavigableMap<String, ListedPrices> lists = new TreeMap<>();
+        client.list(ListedPrices.class, Map.of(), "prices").forEach(list -> lists.put(list.from(), list));
         return lists;
     }
 
-    private Map<String, String> changed(JsonNode before, Map<String, String> changes) {
-        Map<String, String> policies = new LinkedHashMap<>();
-        before.forEachEntry((policy, price) -> policies.put(policy, price.asString()));
+    private Map<String, String> changed(Map<String, String> before, Map<String, String> changes) {
+        Map<String, String> policies = new LinkedHashMap<>(before);
         try {
             changes.forEach((policy, price) -> policies.put(PolicyNames.normalize(policy), price));
         } catch (IllegalArgumentException e) {

@@ -2,8 +2,9 @@ package io.coffer.deploy.cli.admin.usage;
 
 import io.coffer.common.unit.LimitText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.LevelOptions;
-import java.util.List;
+import io.coffer.gateway.api.admin.quota.ListedQuota;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -19,23 +20,25 @@ import picocli.CommandLine.Option;
 public final class QuotaCommand extends LimitsNoun {
     private static final String QUOTA = "quota";
 
+    private static final Columns<ListedQuota> COLUMNS = Columns.of(ListedQuota.class)
+            .add("kind", ListedQuota::kind)
+            .add("name", ListedQuota::name)
+            .add("state", ListedQuota::state)
+            .bytes("used bytes", ListedQuota::usedBytes)
+            .optionalBytes("kept", ListedQuota::keptBytes)
+            .optionalBytes("bytes", ListedQuota::bytes)
+            .add("used objects", ListedQuota::usedObjects)
+            .optional("objects", ListedQuota::objects)
+            .add("used entries", ListedQuota::usedEntries)
+            .optional("entries", ListedQuota::entries)
+            .optional("used buckets", ListedQuota::usedBuckets)
+            .optional("buckets", ListedQuota::buckets);
+
     @Command(name = "list", description = "List quotas with their use.")
     int list() throws AdminFailure {
         return listPages(
                 Map.of(),
-                List.of(
-                        "kind",
-                        "name",
-                        "state",
-                        "usedBytes",
-                        "keptBytes?",
-                        "bytes?",
-                        "usedObjects",
-                        "objects?",
-                        "usedEntries",
-                        "entries?",
-                        "usedBuckets?",
-                        "buckets?"),
+                COLUMNS,
                 "quotas");
     }
 

@@ -2,9 +2,10 @@ package io.coffer.deploy.cli.admin.usage;
 
 import io.coffer.common.unit.RateText;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.LevelOptions;
+import io.coffer.gateway.api.admin.quota.ListedRateLimit;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -21,6 +22,20 @@ public final class RateLimitCommand extends LimitsNoun {
     private static final String NOUN = "rate limit";
     private static final String RESOURCE = "rate-limit";
 
+    private static final Columns<ListedRateLimit> COLUMNS = Columns.of(ListedRateLimit.class)
+            .add("kind", ListedRateLimit::kind)
+            .add("name", ListedRateLimit::name)
+            .optional("used reads", ListedRateLimit::usedReads)
+            .optional("reads", ListedRateLimit::reads)
+            .optional("used writes", ListedRateLimit::usedWrites)
+            .optional("writes", ListedRateLimit::writes)
+            .optional("used lists", ListedRateLimit::usedLists)
+            .optional("lists", ListedRateLimit::lists)
+            .optionalBytes("used bytes in", ListedRateLimit::usedBytesIn)
+            .optionalBytes("bytes in", ListedRateLimit::bytesIn)
+            .optionalBytes("used bytes out", ListedRateLimit::usedBytesOut)
+            .optionalBytes("bytes out", ListedRateLimit::bytesOut);
+
     /** Unlike a quota, a rate limit may also belong to a user. */
     static final class UserOption {
         @Option(
@@ -35,19 +50,7 @@ public final class RateLimitCommand extends LimitsNoun {
     int list() throws AdminFailure {
         return listPages(
                 Map.of(),
-                List.of(
-                        "kind",
-                        "name",
-                        "usedReads?",
-                        "reads?",
-                        "usedWrites?",
-                        "writes?",
-                        "usedLists?",
-                        "lists?",
-                        "usedBytesIn?",
-                        "bytesIn?",
-                        "usedBytesOut?",
-                        "bytesOut?"),
+                COLUMNS,
                 "rate-limits");
     }
 

@@ -2,20 +2,22 @@ package io.coffer.deploy.cli.admin.usage;
 
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.cli.admin.shared.Table;
+import io.coffer.deploy.client.Answers;
+import io.coffer.gateway.api.admin.usage.MonthlyStatement;
+import io.coffer.gateway.api.admin.usage.MonthlyStatement.StatementLine;
+import io.coffer.gateway.feature.usage.UsageRow;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /** {@code coffer admin usage}. */
@@ -23,17 +25,18 @@ import tools.jackson.databind.node.ArrayNode;
         name = "usage",
         description = "Show the present usage of each bucket, and the total. Its commands report on periods.")
 public final class UsageCommand extends Noun {
-    private static final List<String> FIGURES = List.of(
-            "storedBytes",
-            "keptBytes?",
-            "objects",
-            "reads",
-            "writes",
-            "lists",
-            "deletes",
-            "bytesIn",
-            "bytesOut",
-            "errors?");
+    private static final Columns<UsageRow> BY_TENANT = Columns.of(UsageRow.class).add("tenant", UsageRow::tenant);
+    private static final Columns<UsageRow> BY_ACCOUNT = BY_TENANT.add("account", UsageRow::account);
+    private static final Columns<UsageRow> BY_BUCKET = BY_ACCOUNT.add("bucket", UsageRow::bucket);
+    private static final Columns<UsageRow> BY_TIME = Columns.of(UsageRow.class).add("start", UsageRow::start);
+
+    private static final Columns<StatementLine> STATEMENT_LINES = Columns.of(StatementLine.class)
+            .add("item", StatementLine::item)
+            .add("policy", StatementLine::policy)
+            .add("quantity", StatementLine::quantity)
+            .add("unit", StatementLine::unit)
+            .add("price", StatementLine::price)
+            .add("amount", StatementLine::amount);
 
     @Option(names = "--accounts", description = "Sum the usage by account.")
     private boolean accounts;
@@ -60,14 +63,17 @@ public final class UsageCommand extends Noun {
     }
 
     enum Level {
-        TENANT("tenant"),
-        ACCOUNT("tenant account"),
-        BUCKET("tenant account bucket");
+        TENANT,
+        ACCOUNT,
+        BUCKET;
 
-        private final String columns;
-
-        Level(String columns) {
-            this.columns = columns;
+        /** The columns that name the subject of a row. */
+        Columns<UsageRow> columns() {
+            return switch (this) {
+                case TENANT -> BY_TENANT;
+                case ACCOUNT -> BY_ACCOUNT;
+                case BUCKET -> BY_BUCKET;
+            };
         }
     }
 
@@ -75,11 +81,10 @@ public final class UsageCommand extends Noun {
     public Integer call() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             ArrayNode buckets = client.list(Map.of(), "usage");
-            ArrayNode shown = sort.sort(accounts ? Usage.byAccount(buckets) : buckets);
-            if (admin.printsJson()) {
-                admin.print(shown);
+            if (accounts) {
+                Usage.printByAccount(admin, buckets, sort);
             } else {
-                admin.write(Table.of(Usage.withTotal(shown), accounts ? Usage.ACCOUNT_COLUMNS : Usage.BUCKET_COLUMNS));
+                Usage.printByBucket(admin, buckets, sort);
             }
         }
         return 0;
@@ -113,7 +118,7 @@ public final class UsageCommand extends Noun {
         put(query, "order", order);
         Level selected = bucket != null ? Level.BUCKET : options.account != null ? Level.ACCOUNT : Level.TENANT;
         Level shown = by.compareTo(selected) > 0 ? by : selected;
-        return options.csv ? export(query, "usage", "report.csv") : show(query, shown.columns, "report");
+        return options.csv ? export(query, "usage", "report.csv") : show(query, shown.columns(), "report");
     }
 
     @Command(name = "series", description = "Show the usage in each day or hour of a period.")
@@ -127,7 +132,7 @@ public final class UsageCommand extends Noun {
             throws AdminFailure {
         Map<String, String> query = query(options, period, bucket);
         put(query, "step", step);
-        return options.csv ? export(query, "usage", "series.csv") : show(query, "start", "series");
+        return options.csv ? export(query, "usage", "series.csv") : show(query, BY_TIME, "series");
     }
 
     @Command(
@@ -150,36 +155,42 @@ public final class UsageCommand extends Noun {
             } else if (statements.isEmpty()) {
                 admin.print("There was no usage in " + query.get("month") + ".");
             } else {
-                admin.print(statements.valueStream().map(UsageCommand::text).collect(Collectors.joining("\n\n")));
+                admin.print(Answers.readAll(MonthlyStatement.class, statements).stream()
+                        .map(UsageCommand::text)
+                        .collect(Collectors.joining("\n\n")));
             }
         }
         return 0;
     }
 
-    private static String text(JsonNode statement) {
-        String customer = statement.path("tenant").asString("").isEmpty() ? "account" : "tenant";
-        String kept = statement.path("keptPercent").asString("0");
+    private static String text(MonthlyStatement statement) {
+        boolean isOfTenant = !statement.tenant().isEmpty();
+        String kept = statement.keptPercent();
         return "%s of %s for the %s %s\n%sTotal: %s %s%s"
                 .formatted(
-                        statement.path("provisional").asBoolean() ? "Provisional statement" : "Statement",
-                        statement.path("month").asString(),
-                        customer,
-                        Table.text(customer, statement.path(customer)),
-                        Table.of(
-                                statement.path("lines"),
-                                List.of("item", "policy", "quantity", "unit", "price", "amount")),
-                        statement.path("total").asString(),
-                        statement.path("currency").asString(),
+                        statement.provisional() ? "Provisional statement" : "Statement",
+                        statement.month(),
+                        isOfTenant ? "tenant" : "account",
+                        Table.printable(isOfTenant ? statement.tenant() : statement.account()),
+                        STATEMENT_LINES.format(statement.lines()),
+                        statement.total(),
+                        statement.currency(),
                         kept.equals("0") ? "" : "\nRecovery windows account for " + kept + " % of the storage.");
     }
 
-    private int show(Map<String, String> query, String firstColumns, String route) throws AdminFailure {
-        listPages(
-                query,
-                Stream.concat(Stream.of(firstColumns.split(" ", -1)), FIGURES.stream())
-                        .toList(),
-                "usage",
-                route);
+    private int show(Map<String, String> query, Columns<UsageRow> firstColumns, String route) throws AdminFailure {
+        Columns<UsageRow> columns = firstColumns
+                .bytes("stored", UsageRow::storedBytes)
+                .optionalBytes("kept", UsageRow::keptBytes)
+                .add("objects", UsageRow::objects)
+                .add("reads", UsageRow::reads)
+                .add("writes", UsageRow::writes)
+                .add("lists", UsageRow::lists)
+                .add("deletes", UsageRow::deletes)
+                .bytes("bytes in", UsageRow::bytesIn)
+                .bytes("bytes out", UsageRow::bytesOut)
+                .optional("errors", UsageRow::errors);
+        listPages(query, columns, "usage", route);
         if (!admin.printsJson()) {
             admin.print("\nThe period is from " + query.get("from") + " until " + query.get("to") + ".");
         }

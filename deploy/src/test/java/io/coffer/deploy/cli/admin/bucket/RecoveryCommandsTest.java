@@ -137,13 +137,13 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void anEmptyPlanStartsNothing() {
-        answers.put("POST /v1/buckets/b/rollback/plan", "{\"missing\":0}");
+        answers.put("POST /v1/buckets/b/rollback/plan", "{\"exactName\":\"b\",\"missing\":0}");
         answers.put("POST /v1/buckets/b/rollback", "{\"state\":\"done\"}");
         assertThat(run("bucket", "rollback", "b", "--to", THEN, "--yes")).isZero();
         assertThat(out.toString()).contains("nothing to roll back");
         assertThat(requests).hasSize(1);
-        for (String plan : List.of("{\"undeletes\":true}", "{\"disabledRules\":[\"r\"]}")) {
-            answers.put("POST /v1/buckets/b/rollback/plan", plan);
+        for (String plan : List.of("\"undeletes\":true", "\"disabledRules\":[\"r\"]")) {
+            answers.put("POST /v1/buckets/b/rollback/plan", "{\"exactName\":\"b\"," + plan + "}");
             assertThat(run("bucket", "rollback", "b", "--to", THEN, "--yes")).isZero();
             assertThat(requests.getLast()).startsWith("POST /v1/buckets/b/rollback {");
         }
@@ -151,7 +151,7 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
 
     @Test
     void aRollbackThatLeavesChangedTagsNamesTheKeysAndFails() {
-        answers.put("POST /v1/buckets/b/rollback/plan", "{\"altered\":1}");
+        answers.put("POST /v1/buckets/b/rollback/plan", "{\"exactName\":\"b\",\"altered\":1}");
         answers.put("POST /v1/buckets/b/rollback", "{\"state\":\"done\",\"altered\":1,\"alteredKeys\":[\"record\"]}");
         assertThat(run("bucket", "rollback", "b", "--to", THEN, "--yes")).isOne();
         assertThat(out.toString()).contains("Changed in place after the moment: 1, such as record");
@@ -227,6 +227,18 @@ final class RecoveryCommandsTest extends AdminCommandFixture {
                 .contains("could not end all credentials: a login of ann")
                 .contains("could not end all credentials: b has had further losses since the moment, through anonymous")
                 .contains("could not end all credentials: the key root@store-1_ABC123");
+    }
+
+    @Test
+    void undoAttackReportsAnUnreadableAnswerAsOneFailedStep() {
+        attacked("'enabledKeys':['STOLEN']");
+        answers.put("GET /v1/buckets/b/window", "{\"lengthSeconds\":\"long\"}");
+
+        assertThat(run("undo-attack", "--yes", "--json")).isOne();
+
+        assertThat(out.toString())
+                .contains("Done: disable the key STOLEN", "could not keep the recovery window of b: this command");
+        assertThat(requests).noneMatch(one -> one.startsWith(ACKNOWLEDGEMENT));
     }
 
     @Test

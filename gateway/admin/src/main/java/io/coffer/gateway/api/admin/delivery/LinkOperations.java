@@ -29,7 +29,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The links that a bucket lists, which can be revoked one by one. Thread-safe. */
-final class LinkOperations {
+public final class LinkOperations {
     /** Every gateway that serves one of a bucket's links keeps all of them in memory. */
     static final int MAX_LINKS = 1000;
 
@@ -48,7 +48,7 @@ final class LinkOperations {
     private final LinkBooks books;
 
     /** A link, without its secret. */
-    record ShownLink(
+    public record ShownLink(
             String id,
             @Meaning("The object; empty for a folder.") String key,
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The keys with which applications sign a bucket's links. To rotate one, make another, give it to the application, and delete the first. Thread-safe. */
-final class SigningKeyOperations {
+public final class SigningKeyOperations {
     static final int MAX_KEYS = 8;
 
     private static final int ID_BYTES = 4;
@@ -30,7 +30,7 @@ final class SigningKeyOperations {
     private final Issuers issuers;
 
     /** A signing key, without its secret. */
-    record ShownSigningKey(
+    public record ShownSigningKey(
             String id,
 
             @Meaning("Whether its links open objects under SSE-KMS.")

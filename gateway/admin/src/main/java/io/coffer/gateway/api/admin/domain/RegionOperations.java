@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Regions in the admin interface. Thread-safe. */
-final class RegionOperations {
+public final class RegionOperations {
     private final SwitchSource switches;
     private final Protections protections;
 
-    record ListedRegion(
+    public record ListedRegion(
             String name,
 
             @Meaning("Whether buckets get it if neither their creator nor the host name tells a region.")

@@ -33,7 +33,7 @@ public final class SharedAddressRoutes {
     private final NamedValue<SharedAddresses, RequestException> stored;
 
     /** @param name empty if there is none */
-    record SharedEndpoint(String name, List<ListedAddress> addresses) {}
+    public record SharedEndpoint(String name, List<ListedAddress> addresses) {}
 
     /**
      * A shared address.

@@ -26,13 +26,13 @@ import java.util.List;
 import java.util.Map;
 
 /** The waiting events in the admin API. Thread-safe. */
-final class BacklogOperations {
+public final class BacklogOperations {
     private static final long MIN_BYTES = 64 << 10;
 
     private final ChangeLogs logs;
     private final NamedBuckets buckets;
 
-    record EventBacklog(
+    public record EventBacklog(
             @Meaning("Its name, or its id if it has been deleted.")
             String bucket,
 
@@ -57,7 +57,7 @@ final class BacklogOperations {
             @Meaning("The cause of the last failure; empty after a success.")
             String failure) {}
 
-    record EventBacklogs(
+    public record EventBacklogs(
             @Meaning("The size of the change logs in the fullest metadata group.")
             long bytes,
 

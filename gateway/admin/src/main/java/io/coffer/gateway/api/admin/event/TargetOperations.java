@@ -35,7 +35,7 @@ public final class TargetOperations {
     private final BucketEvents events;
     private final AdminScopeCheck reach;
 
-    record ListedEventTarget(
+    public record ListedEventTarget(
             String name,
 
             @Meaning("The ARN that the notification configuration of a bucket names.")
@@ -71,12 +71,12 @@ public final class TargetOperations {
 
             @Meaning(Meaning.REVISION) String revision) {}
 
-    record TargetDelivery(long waiting, long lost, long setAside, String failure) {}
+    public record TargetDelivery(long waiting, long lost, long setAside, String failure) {}
 
     public record ComparedEventTarget(
             @Meaning("The names of the fields that differ.") List<String> fields) {}
 
-    record ListedSetAsideEvent(
+    public record ListedSetAsideEvent(
             String bucket,
             @Meaning("Empty for the notice of a loss.") String key,
             @Meaning("Such as s3:ObjectCreated:Put.") String event,
@@ -87,7 +87,7 @@ public final class TargetOperations {
 
             @Meaning("The message, in JSON.") String message) {}
 
-    record ResentEvents(
+    public record ResentEvents(
             int delivered,
             @Meaning("The events that stay set aside.") int refused,
 

@@ -58,7 +58,7 @@ public final class EntityJson {
     }
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record FoundUser(
+    public record FoundUser(
             String name,
             String account,
             @Meaning("Empty for none.") String tenant,
@@ -220,7 +220,7 @@ public final class EntityJson {
             JsonNode document,
             @Meaning(Meaning.REVISION) String revision) {}
 
-    record CheckedPolicy(
+    public record CheckedPolicy(
             boolean valid,
 
             @Meaning("The first fault; empty if the document is valid.")

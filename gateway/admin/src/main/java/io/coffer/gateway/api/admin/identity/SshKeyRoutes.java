@@ -19,8 +19,8 @@ import io.coffer.gateway.core.error.RequestException;
 import java.util.List;
 
 /** The routes for the SSH public keys of users. Thread-safe. */
-record SshKeyRoutes(AdminParts parts, NamedEntities named) {
-    record ListedSshKey(
+public record SshKeyRoutes(AdminParts parts, NamedEntities named) {
+    public record ListedSshKey(
             String id,
             @Meaning("As ssh-keygen -l shows it.") String fingerprint,
             String comment,

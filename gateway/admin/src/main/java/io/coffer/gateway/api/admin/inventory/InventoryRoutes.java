@@ -33,7 +33,7 @@ public final class InventoryRoutes {
     private final NamedBuckets named;
     private final InstantSource clock;
 
-    record ListedInventory(
+    public record ListedInventory(
             String bucket,
             String id,
             @Meaning("The bucket that takes the reports.") String destination,

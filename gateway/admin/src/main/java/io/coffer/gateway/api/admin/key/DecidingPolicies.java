@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Finds where the policies behind a decision are stored. Thread-safe. */
-final class DecidingPolicies {
+public final class DecidingPolicies {
     private final Identities identities;
 
     DecidingPolicies(Identities identities) {
         this.identities = identities;
     }
 
-    enum PolicyKind {
+    public enum PolicyKind {
         MANAGED,
         INLINE,
         BUCKET,
@@ -31,7 +31,7 @@ final class DecidingPolicies {
         ALL
     }
 
-    record DecidingPolicy(
+    public record DecidingPolicy(
             PolicyKind kind,
 
             @Meaning("The name of the policy, or of its bucket.")

@@ -104,7 +104,7 @@ public final class KeyJson {
         }
     }
 
-    record ReportedKey(
+    public record ReportedKey(
             String accessKey,
             @Meaning("Its name.") String account,
             String user,

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tells callers who they are, and why a request is allowed or refused. Thread-safe. */
-final class RightsOperations {
+public final class RightsOperations {
     private static final Pattern ACTION = Pattern.compile("([A-Za-z0-9-]{1,32}:)?[A-Za-z0-9]{1,128}");
     private static final Pattern WITH_SOURCE =
             Pattern.compile("(?i)(s3:)?(CopyObject|UploadPartCopy|RenameObject|ComposeObject)");
@@ -60,7 +60,7 @@ final class RightsOperations {
     }
 
     /** The decision that a request would get. */
-    enum Decision {
+    public enum Decision {
         ALLOWED,
         EXPLICIT_DENY,
         IMPLICIT_DENY,
@@ -68,7 +68,7 @@ final class RightsOperations {
         SIGNATURE_REFUSED
     }
 
-    record Explanation(
+    public record Explanation(
             Decision decision,
             String why,
             String principal,

@@ -45,7 +45,7 @@ public final class SplitRoutes {
     }
 
     /** Whether a bucket is cut when it outgrows its group. */
-    enum AutomaticCuts {
+    public enum AutomaticCuts {
         UNTIL_RENAME,
         AGREED,
         OFF_RENAMES,
@@ -55,7 +55,7 @@ public final class SplitRoutes {
         UNKNOWN
     }
 
-    record BucketPartitions(
+    public record BucketPartitions(
             String bucket,
 
             @Meaning("Whether further cuts are forbidden, including those that an operator orders.")
@@ -66,7 +66,7 @@ public final class SplitRoutes {
 
             @Meaning("In the order of their keys.") List<ListedPartition> partitions) {}
 
-    record ListedPartition(
+    public record ListedPartition(
             @Meaning("Its first key; empty for the first partition.")
             String startKey,
 

@@ -31,7 +31,7 @@ public final class BrandingRoutes {
     private final AdminScopeCheck reach;
     private final StoredBranding stored;
 
-    record ClusterBranding(
+    public record ClusterBranding(
             String name,
             String accent,
             String logo,

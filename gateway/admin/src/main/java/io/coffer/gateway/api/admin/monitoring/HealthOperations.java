@@ -51,7 +51,7 @@ public final class HealthOperations {
             @Meaning("Null while the metadata cannot be reached.") @Nullable
             DiskBackupReport diskBackup) {}
 
-    record ListedCertificate(
+    public record ListedCertificate(
             KnownCertificate.Kind kind,
             String name,
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A price list in the admin API. Prices are decimal strings, which no client rounds. */
-record ListedPrices(
+public record ListedPrices(
         @Meaning("The first month to which the list applies.")
         String from,
 

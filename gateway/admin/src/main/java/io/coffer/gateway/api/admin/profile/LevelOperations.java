@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The profile and switches of one level in the admin interface. Thread-safe. */
-final class LevelOperations {
+public final class LevelOperations {
     private final ProfileChanges changes;
     private final Lookup holders;
 
@@ -37,7 +37,7 @@ final class LevelOperations {
         this.holders = holders;
     }
 
-    record LevelSwitches(
+    public record LevelSwitches(
             @Meaning("The profile of this level; empty for none.")
             String profile,
 
@@ -50,7 +50,7 @@ final class LevelOperations {
             @Meaning("The settings of this level that are overridden, and the effects of a change on access.")
             List<String> notes) {}
 
-    record EffectiveSwitch(
+    public record EffectiveSwitch(
             String name,
             String value,
             @Meaning("Such as: the tenant's profile nhn@1.") String source) {}

@@ -38,7 +38,7 @@ public final class ProfileOperations {
         }
     }
 
-    record ListedSwitch(
+    public record ListedSwitch(
             String name,
             String values,
             String defaultValue,

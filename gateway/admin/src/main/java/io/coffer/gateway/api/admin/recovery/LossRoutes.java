@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** The route that lists unusual losses with the facts that a response needs. Thread-safe. */
 public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets targets) {
-    record ListedLosses(
+    public record ListedLosses(
             @Meaning("Its name before any deletion.") String bucket,
 
             @Meaning("The name that means this bucket before and after its deletion.")

@@ -29,7 +29,7 @@ public final class RollbackRoutes {
 
     static final String KEEPS_DATES = "Whether restored objects have their earlier dates. False with newDates.";
 
-    record PlannedChange(
+    public record PlannedChange(
             String key,
 
             @Meaning("missing, changed, added, missing-version or altered.")
@@ -37,7 +37,7 @@ public final class RollbackRoutes {
 
             long sizeBytes) {}
 
-    record RollbackPlan(
+    public record RollbackPlan(
             String bucket,
 
             @Meaning("NAME~ID, which means this bucket whether it is deleted or not.")
@@ -92,7 +92,7 @@ public final class RollbackRoutes {
             @Meaning("The value of after for the counts of the following keys; null if there are none.") @Nullable
             String next) {}
 
-    record RollbackStatus(
+    public record RollbackStatus(
             String bucket,
 
             @Meaning("NAME~ID, which means this bucket whether it is deleted or not.")

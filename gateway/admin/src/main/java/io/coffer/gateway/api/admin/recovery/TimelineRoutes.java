@@ -46,7 +46,7 @@ public final class TimelineRoutes {
         this.clock = parts.clock();
     }
 
-    record BucketTimeline(
+    public record BucketTimeline(
             String bucket,
             @Meaning("The start of the first step.") String from,
             @Meaning("The end of the last step.") String to,
@@ -56,7 +56,7 @@ public final class TimelineRoutes {
             @Meaning("The losses whose alarms are active, also outside the range.")
             List<UnusualLosses> unusualLosses) {}
 
-    record TimelineStep(
+    public record TimelineStep(
             @Meaning("The start of the step.") String time,
             long writes,
             long writtenBytes,
@@ -87,7 +87,7 @@ public final class TimelineRoutes {
         }
     }
 
-    record UnusualLosses(
+    public record UnusualLosses(
             @Meaning("The moment before they began, to the microsecond.")
             String before,
 

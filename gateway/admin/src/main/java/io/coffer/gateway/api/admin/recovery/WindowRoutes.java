@@ -93,7 +93,7 @@ public final class WindowRoutes {
             @Meaning("Empty unless a wrong clock has misdated changes, and in the list of all views.")
             String warning) {}
 
-    record DeletedBucket(
+    public record DeletedBucket(
             @Meaning("NAME~ID, which tells it from other buckets of its name.")
             String bucket,
 

@@ -47,7 +47,7 @@ public final class SearchRoutes {
             @Meaning("The reason why the index is not kept up to date; empty while it is.")
             String failure) {}
 
-    record FoundObject(
+    public record FoundObject(
             String key,
             long sizeBytes,
             String modified,

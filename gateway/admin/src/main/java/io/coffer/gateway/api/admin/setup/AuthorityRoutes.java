@@ -30,24 +30,24 @@ import java.util.function.BooleanSupplier;
 
 /** The routes for the roots that clients trust, and for the switch that follows a renewal. */
 public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier isCluster) {
-    record Roots(
+    public record Roots(
             @Meaning("In PEM. During an overlap, it has the roots of both authorities.")
             String certificate) {}
 
-    record CertificateSwitch(
+    public record CertificateSwitch(
             @Meaning("Whether the certificates of the cluster's authority change.")
             boolean authority,
 
             @Meaning("Whether the default host keys of SFTP and self-signed certificates change.")
             boolean keys) {}
 
-    record CertificatePins(
+    public record CertificatePins(
             @Meaning("Whether clients still see certificates that a switch replaces.")
             boolean overlap,
 
             List<CertificatePin> pins) {}
 
-    record CertificatePin(
+    public record CertificatePin(
             String host,
             @Meaning("The fingerprint for Proxmox.") String sha256,
             @Meaning("The thumbprint for Veeam.") String sha1) {}

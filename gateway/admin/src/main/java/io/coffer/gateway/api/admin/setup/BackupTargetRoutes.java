@@ -84,7 +84,7 @@ public record BackupTargetRoutes(
             @Meaning("By program, with YOUR_ACCESS_KEY and YOUR_SECRET_KEY.")
             Map<String, List<String>> lines) {}
 
-    record ReadyTarget(
+    public record ReadyTarget(
             String bucket,
             String region,
             boolean objectLock,

@@ -39,7 +39,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
 
     private static final Access CHANGING = Access.FULL.orOwn("admin:SetBackupTarget");
 
-    record ListedTarget(
+    public record ListedTarget(
             String bucket,
             String program,
             @Meaning("0 without a window.") long windowSeconds,

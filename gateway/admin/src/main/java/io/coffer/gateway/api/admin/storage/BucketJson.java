@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class BucketJson {
     private BucketJson() {}
 
-    record ListedPurge(
+    public record ListedPurge(
             String bucket,
             String ownerId,
 
@@ -95,7 +95,7 @@ public final class BucketJson {
         }
     }
 
-    record BucketUsage(
+    public record BucketUsage(
             String bucket,
             String ownerId,
 

@@ -39,7 +39,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that explain the size of a bucket. Thread-safe. */
-final class SizeRoutes {
+public final class SizeRoutes {
     /** Bounds the versions or parts that one call reads. */
     private static final int MAX_ROWS = 50_000;
 
@@ -69,7 +69,7 @@ final class SizeRoutes {
             long uploads,
             long uploadBytes) {}
 
-    record UnfinishedUpload(
+    public record UnfinishedUpload(
             String key,
             String uploadId,
             String begun,

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The charges of a tenant, or of an account without a tenant, for one month. Numbers are decimal strings, which no client rounds. */
-record MonthlyStatement(
+public record MonthlyStatement(
         String month,
         String tenant,
 
@@ -57,7 +57,7 @@ record MonthlyStatement(
     /** The last usage of a month arrives shortly after its end. */
     private static final Duration SETTLING = Duration.ofHours(1);
 
-    record StatementLine(Item item, String policy, String quantity, String unit, String price, String amount) {
+    public record StatementLine(Item item, String policy, String quantity, String unit, String price, String amount) {
         static StatementLine of(Charge charge) {
             return new StatementLine(
                     charge.item(),
