@@ -55,6 +55,18 @@ final class TablesTest extends AdminCommandFixture {
     }
 
     @Test
+    void theEmptyPrefixOfAWholeBucketDiffersFromNoPrefix() {
+        answers.put("GET /v1/own-buckets?usage=true", """
+                {"items":[{"name":"all","prefixes":[""],"status":{"quotaBytes":2048}},{"name":"none","prefixes":[]}]}""");
+        assertThat(run("bucket", "own")).isZero();
+        assertThat(out.toString()).isEqualTo("""
+                NAME  REGION  PROTECTION  CREATED  OBJECTS  BYTES  PREFIXES  QUOTA
+                all   -       -           -        -        -                2.00 KiB
+                none  -       -           -        -        -      -         -
+                """);
+    }
+
+    @Test
     void aPageThatNeedsAFurtherColumnRepeatsTheHeadings() {
         answers.put("GET /v1/accounts?limit=1000", "{\"items\":[{\"name\":\"a\",\"root\":false,\"enabled\":true}],\"next\":\"a\"}");
         answers.put(

@@ -117,12 +117,13 @@ public final class Columns<T extends Record> {
     }
 
     private static String text(@Nullable Object value) {
-        return Table.printable(
-                switch (value) {
-                    case null -> "";
-                    case Collection<?> items ->
-                        items.stream().map(String::valueOf).collect(Collectors.joining(","));
-                    default -> value.toString();
-                });
+        return switch (value) {
+            case null -> Table.printable("");
+            // A list of one empty text, such as the prefix of a whole bucket, differs from an empty list, which is a dash.
+            case Collection<?> items when items.equals(List.of("")) -> "";
+            case Collection<?> items ->
+                Table.printable(items.stream().map(String::valueOf).collect(Collectors.joining(",")));
+            default -> Table.printable(value.toString());
+        };
     }
 }
