@@ -41,7 +41,6 @@ final class AnswerFieldsTest {
 
     /** The look-ups that are right although the check cannot tell, as patterns. */
     private static final List<String> EXCUSED = List.of(
-            "Usage.java:\\d+ 'buckets' .*", // Only the rows that sum up an account have it.
             "Namesakes.java:\\d+ '(members|secretKey)' .*", // They are in MinIO's export.
             "SetupCommand.java:\\d+ 'joinLine' .*"); // It reads the command's own output.
 

@@ -147,7 +147,7 @@ public final class KeyCommand extends Noun {
             if (warning != null) {
                 admin.warn(warning);
                 if (!admin.printsJson()) {
-                    made.asObject().remove("warning");
+                    ((ObjectNode) made).remove("warning");
                 }
             }
             if (user != null && hasNoPermission(client, String.valueOf(key.get("account")), user)) {
@@ -162,6 +162,7 @@ public final class KeyCommand extends Noun {
 
     private static boolean hasNoPermission(AdminClient client, String account, String user) {
         return lookUp(client, "accounts", account, "users", user)
+                .filter(JsonNode::isObject)
                 .map(answer -> Answers.read(ShownUser.class, answer))
                 .filter(shown -> shown.operator() == OperatorRole.NONE)
                 .filter(shown -> Stream.of(shown.policies(), shown.inlinePolicies(), shown.groups())

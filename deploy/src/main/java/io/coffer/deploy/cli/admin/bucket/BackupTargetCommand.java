@@ -9,7 +9,6 @@ import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.api.admin.setup.BackupTargetRoutes.ReadyTarget;
 import io.coffer.gateway.api.admin.setup.KnownTargetRoutes.ListedTarget;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,16 +145,14 @@ public final class BackupTargetCommand extends Noun {
             if (admin.printsJson()) {
                 admin.print(answer);
             } else {
-                showTargets(admin, List.of(answer));
+                showTargets(admin, List.of(Answers.read(ListedTarget.class, answer)));
             }
         }
         return 0;
     }
 
     /** Prints a table of backup targets after an empty line, or nothing if there are none. */
-    public static void showTargets(Invocation admin, Iterable<JsonNode> items) {
-        List<ListedTarget> targets = new ArrayList<>();
-        items.forEach(item -> targets.add(Answers.read(ListedTarget.class, item)));
+    public static void showTargets(Invocation admin, List<ListedTarget> targets) {
         if (!targets.isEmpty()) {
             admin.print("");
             admin.write(TARGETS.format(targets));

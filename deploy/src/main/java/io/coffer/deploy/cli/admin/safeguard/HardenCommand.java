@@ -6,6 +6,7 @@ import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
 import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.api.admin.safeguard.HardeningCheck;
+import io.coffer.gateway.api.admin.setup.KnownTargetRoutes.ListedTarget;
 import io.coffer.gateway.feature.hardening.Check;
 import java.util.List;
 import java.util.Locale;
@@ -77,7 +78,7 @@ public final class HardenCommand extends Noun {
         } else {
             checks.forEach(one -> admin.print(describe(one)));
             if (checks.stream().anyMatch(one -> one.id().equals("backup-targets"))) {
-                BackupTargetCommand.showTargets(admin, client.list(Map.of(), "backup-targets"));
+                BackupTargetCommand.showTargets(admin, client.list(ListedTarget.class, Map.of(), "backup-targets"));
             }
         }
         if (checks.stream().anyMatch(one -> one.id().equals("operator-keys") && one.state() != Check.Result.MET)) {
