@@ -1,5 +1,7 @@
 package io.coffer.deploy.recovery;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupOwner;
@@ -33,21 +35,36 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The work of {@code coffer recover} on a stopped host. It stands in for the metaservers, admits the other hosts, restores the newest state, and
- * leaves it to this host's metaserver. Used by one thread.
+ * The work of {@code coffer recover} on a stopped host, after the cluster has lost most of its metaservers. Used by one thread.
+ *
+ * <p>Steps:
+ *
+ * <ol>
+ *   <li>Export this host's own metadata as one more source, and set them aside ({@link FormerMetaserver}).
+ *   <li>Stand in for the metaservers, and admit the other hosts, which stop their metaservers too ({@link Gathering}).
+ *   <li>List the backups on their disks, and order all sources from the newest on ({@link Sources}).
+ *   <li>Unpack the first intact source, compare it with the disks, and show the losses ({@link RecoveredState}).
+ *   <li>Once the operator agrees, install it as the state of this host's new metaserver.
+ * </ol>
  *
  * <p>Invariants:
  *
  * <ol>
  *   <li>No stored object changes, and nothing is installed, before the operator has seen the losses and agreed.
- *   <li>The state belongs to the cluster of the disks, and the hosts get every version of the cluster key that it needs ({@link #requireKnownKey}).
+ *   <li>The state belongs to the cluster of the disks, and the hosts get every version of the cluster key that it needs
+ *       ({@link #requireKnownKey}).
  *   <li>No former metaserver answers when the state is installed ({@link #requireNoFormerMetaserver}), and none is a member of any group
- *       afterwards ({@link RecoveredState}). Two sets of metaservers over the same disks would delete each other's objects.
- *   <li>This host's own metadata are only set aside, and are put back if the recovery fails ({@link #undo}).
+ *       afterwards. Two sets of metaservers over the same disks would delete each other's objects.
+ *   <li>This host's own metadata are never overwritten. They are put back if the recovery fails, or by the next run if it is interrupted
+ *       ({@link #undo}).
  * </ol>
+ *
+ * <p>Steps 2 to 4 only read the objects on the disks, and unpack into a scratch directory, so a recovery that ends before step 5 can be
+ * repeated or undone. After step 5, a former metaserver that returns cannot compete: the hosts that took part refuse it, the cluster map lists
+ * it as removed, and the new logs are far ahead of its own.
  */
 public final class ClusterRecovery {
-    /** The directory for the work that must outlast an interruption, in that of the metaserver. */
+    /** The subdirectory of the metaserver's directory for files that must survive an interruption. */
     private static final String WORK = "recovery";
 
     private static final String SURVIVOR = "survivor";
@@ -64,10 +81,10 @@ public final class ClusterRecovery {
     public interface Operator {
         void tell(String line);
 
-        /** Is told the line for the other hosts as soon as it works. */
+        /** Receives the command line with which the other hosts join, as soon as they can use it. */
         void invite(JoinLine line) throws IOException;
 
-        /** Throws unless the operator accepts the losses that were told. */
+        /** Throws unless the operator accepts the losses that were shown. */
         void confirm() throws IOException;
     }
 
@@ -111,7 +128,7 @@ public final class ClusterRecovery {
     }
 
     /**
-     * @param known empty if only the other sources can supply it
+     * @param known the seed from this host's disks; empty if it must be made from a source
      * @param patience see {@link HostWait#await}
      */
     public Recovered run(Optional<Seed> known, Optional<Duration> patience)
@@ -137,14 +154,17 @@ public final class ClusterRecovery {
                 Recovered recovered = recover(seed, patience);
                 directory.deleteRecursively(WORK);
                 return recovered;
-            } catch (IOException | StartException | JoinException e) {
+            } catch (IOException | StartException | JoinException | RuntimeException e) {
                 var _ = putBack();
                 throw e;
             }
         }
     }
 
-    /** Gives this host its metaserver back after an interrupted run, because the others may have returned. Returns whether it has. */
+    /**
+     * Puts this host's former metaserver back after an interrupted run, because the other metaservers may have returned. Returns whether it
+     * was put back.
+     */
     public boolean undo() throws IOException {
         if (!directory.exists(WORK + "/" + SURVIVOR)) {
             return false;
@@ -166,9 +186,12 @@ public final class ClusterRecovery {
         return isBack;
     }
 
-    /** The phases, while this host stands in for the metaservers. */
+    /** Steps 2 to 5, during which this host stands in for the metaservers. */
     private Recovered recover(Seed seed, Optional<Duration> patience)
             throws IOException, StartException, JoinException, InterruptedException {
+        verify(
+                !MetadataRestore.isInUse(directory.subdirectory(MetaserverProcess.META)),
+                "the former metadata of this host have not been set aside");
         try (Gathering hosts = new Gathering(seed, config, host, operator)) {
             hosts.admitThisHost();
             hosts.awaitOtherHosts(patience);

@@ -27,13 +27,16 @@ public final class DiskSeeds {
                         generation,
                         ByteBuffer.wrap(backups.readSmall(generation + "/" + Seed.NAME, BackupTarget.MAX_BYTES)));
             } catch (IOException e) {
-                // Every other disk has the same.
+                // Every other disk has the same seed.
             }
         }
         return seeds;
     }
 
-    /** The seed of the latest generation that the key opens. A disk that was away may have an older one, so that with the most disks is taken. */
+    /**
+     * The seed of the latest generation that the key opens. A disk that was absent may have an outdated seed, so the seed that lists the
+     * most disks is chosen.
+     */
     public static Optional<Seed> open(Collection<SortedMap<Long, ByteBuffer>> disks, RecoveryKey key) {
         return disks.stream()
                 .flatMap(seeds -> seeds.entrySet().stream())

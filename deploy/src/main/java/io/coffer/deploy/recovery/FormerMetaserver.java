@@ -29,9 +29,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The stopped metaserver of a host that takes part in a recovery. Its state becomes one more backup, and its directory is made free. */
+/**
+ * The stopped metaserver of a host that takes part in a recovery. Its state becomes one more backup, and its directory is made free.
+ *
+ * <p>Invariant: the metadata are only renamed, never deleted, and the keys that open them are copied beside them first. {@link #putBack}
+ * never replaces the metadata of a new metaserver.
+ */
 final class FormerMetaserver {
-    /** The file by which such a backup is known. It holds the metaserver's name. */
+    /** The file that marks a backup as the state of one metaserver. It holds that metaserver's name. */
     static final String MARK = "survivor";
 
     private final NodeConfig config;
@@ -88,7 +93,7 @@ final class FormerMetaserver {
         }
     }
 
-    /** Reverses {@link #retire} unless the host has a new metaserver. Returns whether it has. */
+    /** Reverses {@link #retire} unless the host has a new metaserver. Returns whether the metadata are back. */
     boolean putBack() throws IOException {
         String certificate = RootCredentials.KEYS + "/" + NodeIdentity.FILE;
         Optional<String> former = directory.list("").stream()

@@ -1,5 +1,7 @@
 package io.coffer.deploy.recovery;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.coffer.common.backup.disk.Seed;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Node;
@@ -31,7 +33,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/** Stands in for the lost metaservers: admits the hosts, and reaches their disks. It changes no stored object. Used by one thread. */
+/**
+ * Stands in for the lost metaservers: admits the hosts, and reaches their disks. It changes no stored object. Used by one thread.
+ *
+ * <p>Invariant: this host is admitted first, then the others are awaited, and only then do the disks that have answered count as the
+ * cluster's. An earlier list would make the recovery give up disks that are on their way.
+ */
 final class Gathering implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
@@ -50,6 +57,7 @@ final class Gathering implements AutoCloseable {
     private final HostWait wait;
     private final FutureTask<?> ownDisks = new FutureTask<>(this::serveOwnDisks);
     private final Thread starter = Thread.ofPlatform().name("start-dataserver").unstarted(ownDisks);
+    private boolean hasGathered;
 
     /** Opens the port of the metaserver. */
     Gathering(Seed seed, CombinedConfig config, ReturningHost host, ClusterRecovery.Operator operator)
@@ -90,7 +98,10 @@ final class Gathering implements AutoCloseable {
         starter.start();
     }
 
-    /** The start of a dataserver serves its disks, and then waits for a registration until it is interrupted. */
+    /**
+     * Serves this host's disks. A starting dataserver already serves them while it waits for its registration, which lasts until the thread
+     * is interrupted.
+     */
     private boolean serveOwnDisks() throws StartException, IOException, InterruptedException {
         if (!host.usableDisks().isEmpty()) {
             ProcessEnvironment environment =
@@ -103,9 +114,11 @@ final class Gathering implements AutoCloseable {
 
     /** @param patience see {@link HostWait#await} */
     void awaitOtherHosts(Optional<Duration> patience) throws IOException, StartException, InterruptedException {
+        checkState(starter.getState() != Thread.State.NEW, "this host has not been admitted");
         operator.invite(line);
         wait.await(patience, ownDisks, config.dataserver().node().name());
         admission.endForDisks();
+        hasGathered = true;
     }
 
     void warnOfAbsentHosts() {
@@ -122,6 +135,7 @@ final class Gathering implements AutoCloseable {
 
     /** The dataservers that have answered, with their disks. */
     Map<Node, List<DiskStatus>> present() {
+        checkState(hasGathered, "the wait for the other hosts has not ended");
         return wait.present();
     }
 

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Waits until enough hosts have run the line and brought their disks, and until every former metaserver is stopped. Used by one thread. */
+/** Waits until enough hosts have joined with their disks, and until every former metaserver has stopped. Used by one thread. */
 final class HostWait {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** The time that an operator has for the next host, once the cluster could do without it. */
+    /** How long the recovery waits for a further host once the cluster could do without it. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final Seed seed;
@@ -48,14 +48,14 @@ final class HostWait {
         this.out = out;
     }
 
-    /** The dataservers that have answered last, with their disks. Any thread may ask. */
+    /** The dataservers that answered the last poll, with their disks. Any thread may call it. */
     Map<Node, List<DiskStatus>> present() {
         return present;
     }
 
     /**
      * @param patience replaces {@link #PATIENCE}, and also ends the wait for hosts that the cluster cannot do without
-     * @param own fails if this host's dataserver has, and succeeds if it has none
+     * @param own the start of this host's dataserver. It fails if that start does, and succeeds at once on a host without disks
      * @param ownName that dataserver, which is awaited in any case
      */
     void await(Optional<Duration> patience, Future<?> own, String ownName) throws StartException, InterruptedException {

@@ -33,7 +33,7 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
                 .collect(Collectors.toSet());
     }
 
-    /** The dataservers whose names or disks others have now. */
+    /** The former dataservers whose names or disks now belong to other dataservers. */
     private Set<NodeId> replaced() {
         Map<String, NodeId> successors = new HashMap<>(admitted);
         present.keySet().forEach(node -> successors.put(node.name(), node.id()));

@@ -1,5 +1,8 @@
 package io.coffer.deploy.recovery;
 
+import static com.google.common.base.Preconditions.checkState;
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.RecoveryKeys;
 import io.coffer.common.cluster.ClusterMap;
@@ -38,9 +41,18 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One source, unpacked and fitted to the gathered hosts. Nothing takes effect before {@link #install}. Used by one thread. */
+/**
+ * One source, unpacked and fitted to the gathered hosts. Nothing takes effect before {@link #install}. Used by one thread.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>It is prepared once, its losses are shown, and only then is it installed.
+ *   <li>The installed state has the new metaserver as the only member of every group, and every log continues beyond the end of the source.
+ * </ol>
+ */
 final class RecoveredState {
-    /** A host that comes later must not need an approval either. */
+    /** How long the join line stays valid, so that a host that returns after the recovery needs no approval either. */
     private static final Duration LINE_LIFE = Duration.ofDays(1);
 
     private final Source source;
@@ -56,6 +68,14 @@ final class RecoveredState {
     private Optional<RootCredentials> root = Optional.empty();
     private Map<GroupId, LogPosition> positions = Map.of();
     private List<String> names = List.of();
+    private Stage stage = Stage.OPENED;
+
+    /** The stages, in their order. */
+    private enum Stage {
+        OPENED,
+        PREPARED,
+        LOSSES_SHOWN
+    }
 
     RecoveredState(Source source, Sources sources, Gathering hosts, MetaserverConfig config, Consumer<String> out)
             throws IOException {
@@ -69,8 +89,9 @@ final class RecoveredState {
         this.founder = ClusterRestore.founder(config, hosts.self);
     }
 
-    /** Compares the source with the disks, and tells what they have lost. */
+    /** Unpacks the source, adapts it to the disks, and prints the objects that are lost. */
     void prepare(MetadataRestore restore) throws IOException, RefusedException {
+        checkState(stage == Stage.OPENED, "the state is prepared already");
         try (RestoredMetadata states = backup.unpack(restore)) {
             root = ClusterRestore.Secrets.of(backup, states, random).root();
             ClusterMap before = states.map();
@@ -85,12 +106,13 @@ final class RecoveredState {
             keepLine(states, now);
             keepKey(states, now);
             if (!sources.isOutside(source)) {
-                // This state does not count as an outside backup.
+                // The source is not an outside backup, so the time of the last outside backup stays as it was.
                 long last = notes.hasRemaining() ? BackupNotes.decode(notes).lastMillis() : 0;
                 states.replace(ValueNames.BACKUP_NOTES, new BackupNotes(UUID.randomUUID(), last).encode());
             }
-            requireSoleMember(states.map());
+            verifySoleMember(states.map());
         }
+        stage = Stage.PREPARED;
     }
 
     private void dismissMissing(RestoredMetadata states, MissingHardware missing) throws RefusedException {
@@ -119,7 +141,7 @@ final class RecoveredState {
                 true));
     }
 
-    /** The hosts have certificates of the seed's authority, which a state from before a renewal does not know. */
+    /** Stores the certificate authority of the seed, which has issued the hosts' certificates. A state from before a renewal has another one. */
     private void keepAuthority(RestoredMetadata states) throws IOException, RefusedException {
         LiveClusterKey key = new LiveClusterKey(clusterKey);
         try {
@@ -141,7 +163,7 @@ final class RecoveredState {
         }
     }
 
-    /** This host, and those whose disks are here. */
+    /** The names of this host and of the hosts whose disks are present. */
     private List<String> names(ClusterMap before) {
         Set<String> here = Stream.concat(hosts.present().keySet().stream(), Stream.of(founder))
                 .map(Host::locationOf)
@@ -156,19 +178,24 @@ final class RecoveredState {
     }
 
     /** Checks that no former metaserver can compete: it is no member of any group, and its log is behind. */
-    private void requireSoleMember(ClusterMap map) {
+    private void verifySoleMember(ClusterMap map) {
         map.groups().forEach((id, group) -> {
             LogPosition position = positions.get(id);
-            if (!group.members().equals(List.of(founder.id()))
-                    || position == null
-                    || position.index() <= source.log().end().positions().get(id)) {
-                throw new IllegalStateException("the recovery has not taken over metadata group " + id.value());
-            }
+            verify(
+                    group.members().equals(List.of(founder.id())),
+                    "metadata group %s still has a former member",
+                    id.value());
+            verify(
+                    position != null
+                            && position.index() > source.log().end().positions().get(id),
+                    "the log of metadata group %s does not continue beyond its source",
+                    id.value());
         });
     }
 
-    /** Tells the losses that a comparison with the disks cannot list. */
+    /** Prints the losses that the comparison with the disks cannot list. */
     void tellLosses() {
+        checkState(stage == Stage.PREPARED, "the losses are known only once the state is prepared");
         out.accept("Every change after " + source.time() + " will be lost.");
         if (source.log().leavesStopsOut()) {
             out.accept(
@@ -181,10 +208,12 @@ final class RecoveredState {
         if (backup.migration().isDue()) {
             backup.migration().lines().forEach(out);
         }
+        stage = Stage.LOSSES_SHOWN;
     }
 
     /** Makes the prepared state that of this host's metaserver. */
     ClusterRecovery.Recovered install(MetadataRestore restore) throws IOException, StartException {
+        checkState(stage == Stage.LOSSES_SHOWN, "the operator has not seen the losses");
         ClusterRestore.install(config, restore, hosts.self, clusterKey, root, positions);
         return new ClusterRecovery.Recovered(source.label(), backup.result(), steps, names);
     }

@@ -22,7 +22,8 @@ final class RemainingSteps {
     private RemainingSteps() {}
 
     /**
-     * Other stores cannot tell a recovered cluster from a former one that still runs, so an operator must vouch for it.
+     * Lists the steps. Backup locations, tiers and paired clusters cannot tell a recovered cluster from a former one that still runs, so an
+     * operator must take each of them over.
      *
      * @param hasSkipped whether the disks have a later backup under another key
      */

@@ -89,7 +89,7 @@ public final class ReturningHost {
             try {
                 DiskDirectory.identify(RealFileSystem.at(path), path).ifPresent(identity -> found.put(path, identity));
             } catch (DiskRefusedException | IOException e) {
-                // The dataserver reports it.
+                // The dataserver reports this disk when it starts.
             }
         }
         return found;
@@ -157,7 +157,7 @@ public final class ReturningHost {
         follow(cluster);
     }
 
-    /** Whether a role has a certificate of another authority than the line's. */
+    /** Whether a role has a certificate from another authority than the one that the join line names. */
     public boolean needsCertificates(JoinLine line) throws IOException {
         return identities().stream().anyMatch(own -> !line.token().isFrom(own.authority()));
     }
@@ -171,7 +171,8 @@ public final class ReturningHost {
     }
 
     private void readmit(JoinLine line) throws IOException, JoinException, InterruptedException {
-        // With its disks, the cluster would take the host for a reinstalled one, whose other nodes need successors.
+        // The disks are not named, because the cluster would then take the host for a reinstalled one and replace its
+        // other nodes.
         HostClient client = new HostClient(
                 line, config.process().node().name(), new HostPast(List.of(), past().members()), WallClock.SYSTEM);
         for (NodeIdentity own : identities()) {
@@ -187,7 +188,10 @@ public final class ReturningHost {
                 .run(own, token, line.metaservers(), hosts(own.role()));
     }
 
-    /** A node that was in the middle of a renewal may trust a further authority, and have another cluster key than the recovery. */
+    /**
+     * Admits a node again if it was in the middle of a renewal. It may then trust a further authority, and have another cluster key than
+     * the recovery.
+     */
     private void readmitToRecovery(Node.Role role, JoinLine line)
             throws IOException, JoinException, InterruptedException {
         FileSystem keys = config.node(role).keys();
@@ -215,7 +219,7 @@ public final class ReturningHost {
         config.dataserver().node().files().deleteRecursively(CombinedProcess.AWAITS_RECOVERY);
     }
 
-    /** Keeps every role from these metaservers until it has a map, which then lists them as removed. */
+    /** Makes every role refuse these metaservers until it has a cluster map, which then lists them as removed. */
     void refuse(List<NodeId> former) throws IOException {
         changeRefused(before -> Stream.concat(before.stream(), former.stream()).collect(Collectors.toSet()));
     }
@@ -233,7 +237,7 @@ public final class ReturningHost {
         }
     }
 
-    /** The recovery finds the state on a data disk, beside the cluster's own backups. */
+    /** Opens the repository on the emptiest data disk, where the recovery finds this host's state beside the cluster's own backups. */
     private BackupRepository repositoryOnDisk(ClusterId cluster, Optional<RecoveryKeys> keys, long millis)
             throws IOException {
         Optional<String> disk =
@@ -261,7 +265,8 @@ public final class ReturningHost {
         NodeIdentity self = admit(Node.Role.DATASERVER, line, line.token());
         for (Map.Entry<String, DiskIdentity> disk : disks().entrySet()) {
             DiskIdentity found = disk.getValue();
-            // There are no metadata that could decide on an adoption. The recovery puts each disk where it finds it.
+            // No metaserver can approve an adoption now, so the recovery assigns each disk to the host in which it
+            // finds it.
             if (found.cluster().equals(self.cluster()) && !found.node().equals(self.node())) {
                 relabel(
                         disk.getKey(),
@@ -312,7 +317,7 @@ public final class ReturningHost {
                         PATIENCE);
     }
 
-    /** The configuration may name only metaservers that are gone. */
+    /** Stores the addresses of the new metaservers for every role, because the configuration may name only lost ones. */
     void remember(List<HostPort> metaservers) throws IOException {
         for (Node.Role role : config.process().roles()) {
             new StoredSeeds(config.node(role).files()).store(metaservers);

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 record Source(String label, BackupTarget target, BackupReader backup, LogChain log, boolean isSurvivor) {
     private static final Duration RECENT = Duration.ofMinutes(1);
 
-    /** A restore raises all positions, so this also orders the states from before and after one. */
+    /** Orders states by their log positions. A restore raises all positions, so a state from after it sorts later than any from before. */
     private static final Comparator<Source> AGE = Comparator.comparingLong(
                     (Source source) -> source.positions().getOrDefault(GroupId.SYSTEM, 0L))
             .thenComparingLong(source -> source.positions().values().stream()
@@ -100,7 +100,10 @@ record Source(String label, BackupTarget target, BackupReader backup, LogChain l
                 .toList();
     }
 
-    /** A backup that a wrong clock has dated in the future may be of any age. */
+    /**
+     * Whether this is a backup that is at most a minute older than a metaserver's state. One that is dated in the future does not count,
+     * because its real age is unknown.
+     */
     private boolean isRecentFor(Source survivor, Instant now) {
         return !isSurvivor && time().plus(RECENT).isAfter(survivor.time()) && time().isBefore(now.plus(RECENT));
     }
@@ -110,7 +113,7 @@ record Source(String label, BackupTarget target, BackupReader backup, LogChain l
                 && log.summary().point().isBehind(other.log.summary().point());
     }
 
-    /** Empty if it is damaged, which a restore of this source then reports. */
+    /** The cluster key in the backup. Empty if the key is damaged, which a restore of this source then reports. */
     Optional<ClusterKey> clusterKey() throws IOException {
         try (InputStream key = backup.open(BackupSource.CLUSTER_KEY)) {
             return ClusterKey.parse(key.readAllBytes());

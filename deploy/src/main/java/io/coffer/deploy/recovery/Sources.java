@@ -76,7 +76,7 @@ public final class Sources implements Closeable {
         found.addAll(backups);
     }
 
-    /** The state that the recovery aims at, as a predicate of a sentence. */
+    /** Describes the state that the recovery aims at, in words that can follow "This command". */
     public String describeGoal() {
         return chosen.map(id -> "goes back to the backup " + id + ", which gives up every later change")
                 .orElse("finds the newest metadata");
@@ -133,7 +133,7 @@ public final class Sources implements Closeable {
                 highestOpened = Math.max(highestOpened, generation);
             }
         } catch (FileNotFoundException | DamagedException e) {
-            // The backup itself needs no seed.
+            // The backup on this disk can be read without its seed.
         }
         if (files.list("backups").isEmpty() && files.list(BackupLog.STOPS).isEmpty()) {
             return;
@@ -148,13 +148,13 @@ public final class Sources implements Closeable {
             } catch (DamagedException e) {
                 out.accept(String.valueOf(e.getMessage()));
             } catch (BackupException e) {
-                // It has another key.
+                // This backup is encrypted with another recovery key.
                 hasUnopened = true;
             }
         }
     }
 
-    /** Any disk of a generation may have the stop of a metaserver, which continues the logs on all others. */
+    /** Adds the copies of one generation. The last entries of a stopped metaserver may be on any one disk, and continue the logs on all of them. */
     private void addCopies(List<BackupRepository> generation) {
         List<BackupLog> stops = generation.stream().map(BackupLog::of).toList();
         for (BackupRepository copy : generation) {
@@ -171,7 +171,10 @@ public final class Sources implements Closeable {
         return highestGeneration;
     }
 
-    /** The key if it has opened something, which proves that it is this cluster's, and unless it is from before the last version of the cluster key. */
+    /**
+     * The operator's recovery key, if it can stay in use. It must have opened a seed or a backup of this cluster, and must not be older
+     * than the last renewal of the cluster key.
+     */
     Optional<RecoveryKey> provenKey(ClusterKey clusterKey) {
         return key.filter(_ -> highestOpened != 0 && clusterKey.versions().size() <= knownVersions);
     }

@@ -82,6 +82,7 @@ public final class DiskSurvey {
      * @throws ChunkException if the node doesn't answer
      */
     public void add(Node node, ChunkStore chunks, Consumer<String> trouble) throws ChunkException {
+        metadata.checkSurveyIsOpen();
         List<DiskStatus> own = chunks.disks();
         synchronized (this) {
             nodes.put(node.id(), node);

@@ -30,6 +30,7 @@ public final class LostVersions {
 
     /** @param metadata after they were renewed, so that volumes have the members that will serve them */
     public LostVersions(RestoredMetadata metadata) {
+        metadata.checkRenewed();
         this.metadata = metadata;
         this.disks = metadata.survey();
         this.map = metadata.map();

@@ -50,8 +50,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Puts the rows of a restored system group right, and has the bucket groups agree with them: the groups were copied one after the other, so a bucket may have
- * been made, or its settings changed, in between.
+ * Corrects the rows of a restored system group, and makes the bucket groups agree with them. The groups were copied one after the other, so
+ * a bucket may have been created or changed in between.
  */
 final class RenewedCluster {
     private final Transaction tx;
@@ -90,8 +90,8 @@ final class RenewedCluster {
                         ClusterRows.DOCUMENTS,
                         row,
                         new DocumentReply(document.name(), after(document.revision()), document.value())));
-        // Chunks from after the backup stay until an operator decides; what he said before the restore was about
-        // others.
+        // Chunks from after the backup stay until an operator decides. A decision from before the restore concerned
+        // other chunks.
         long heldBefore = Math.max(nowMillis, unknown.newestMillis() + 1);
         put(ValueNames.HELD_ORPHANS, HeldOrphans.NONE.restoredAt(heldBefore).encode());
         put(ValueNames.BACKUP_NOTES, notes.encode());
@@ -99,7 +99,7 @@ final class RenewedCluster {
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.VERIFICATION));
         // The original cluster may still use the remote tiers, so they are only read until an operator takes them over.
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.TIER_STATES));
-        // The backup has copied its own hold.
+        // The backup contains the hold on renames that it took for itself.
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.RENAME_HOLD));
         // A request may have been vetoed or used since the backup.
         tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.APPROVALS));
@@ -113,7 +113,7 @@ final class RenewedCluster {
         }
         DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_MARKS));
         if (marks != null) {
-            // An outside backup has copied itself as one that is running.
+            // An outside backup contains its own marks, which show it as still running.
             BackupMarks copied = BackupMarks.decode(marks.value());
             if (!copied.begun().isEmpty()) {
                 put(ValueNames.BACKUP_MARKS, copied.finish(copied.begun()).encode());
@@ -280,7 +280,8 @@ final class RenewedCluster {
                     Usage.of(group, wanted.partition().id()).charge(group));
             byte[] row = Keys.partition(wanted.partition().id());
             StoredPartition found = group.get(BucketRows.PARTITIONS, row);
-            // One that is being deleted is as far as it was: whoever goes on with that closes or reopens it.
+            // A partition that is being deleted keeps its state. The job that resumes the deletion closes or reopens
+            // it.
             group.put(
                     BucketRows.PARTITIONS,
                     row,

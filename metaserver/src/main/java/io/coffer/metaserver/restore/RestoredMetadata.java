@@ -1,5 +1,8 @@
 package io.coffer.metaserver.restore;
 
+import static com.google.common.base.Preconditions.checkState;
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.cluster.ClusterMap;
@@ -65,12 +68,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The states of all groups out of a backup, open to be put right before anything serves them. Since the backup the store went on: it gave out
- * ids, revisions, epochs and log entries that clients and disks know, also disks that are away now. So every such number goes on far above
- * what it can have been ({@link #after}). Used by one thread.
+ * The states of all groups from a backup, opened so that they can be corrected before a server uses them. Used by one thread.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>The disks are surveyed first, the states are then renewed once, and only then are the losses counted. A disk that is surveyed too
+ *       late would belong to no volume, and its objects would count as lost.
+ *   <li>Every id, revision, epoch and log position continues far above any value that the store can have given out since the backup
+ *       ({@link #after}). Clients and disks still know those values, and that includes disks that are absent now.
+ *   <li>{@link #renew} returns the stored position of every group on the cluster map.
+ * </ol>
  */
 public final class RestoredMetadata implements AutoCloseable {
-    /** More than any number rises in the life of a store. */
+    /** More than any counter rises in the life of a store. */
     private static final long LEAP = 1L << 40;
 
     /** Twice the processors, because the threads also wait for the metadata disk. */
@@ -91,6 +102,8 @@ public final class RestoredMetadata implements AutoCloseable {
 
     private final DiskListings listings = new DiskListings();
     private final RestoreProgress progress;
+    private volatile boolean renewalBegun;
+    private boolean renewed;
 
     private RestoredMetadata(String scratchDirectory, RestoreProgress progress) {
         this.progress = progress;
@@ -152,8 +165,9 @@ public final class RestoredMetadata implements AutoCloseable {
     }
 
     /**
-     * Where a number goes on: at the time in microseconds. None rises as fast, so this is also above what the store gave out after an earlier restore
-     * of the same backup, of which the backup says nothing. Where a clock was set back, it is far above the number in the backup at least.
+     * The value at which a counter continues: the present time in microseconds. No counter rises that fast, so this also exceeds the values
+     * given out after an earlier restore of the same backup. If the clock was set back, the result is still far above the value in the
+     * backup.
      */
     static long after(long given, long nowMillis) {
         long now = TimeUnit.MILLISECONDS.toMicros(nowMillis);
@@ -179,7 +193,7 @@ public final class RestoredMetadata implements AutoCloseable {
         }
     }
 
-    /** Give it the disks that survived before {@link #renew}. */
+    /** The survey to which the surviving disks must be added before {@link #renew}. */
     public DiskSurvey survey() {
         return survey;
     }
@@ -231,7 +245,7 @@ public final class RestoredMetadata implements AutoCloseable {
     }
 
     /**
-     * Puts everything right, durably.
+     * Adapts the states to the surveyed disks, raises all counters, and makes the result durable.
      *
      * @param notes the backup notes of the restored store, with a history of its own; the last backup is this one
      * @param sealer seals with the cluster's key
@@ -242,6 +256,8 @@ public final class RestoredMetadata implements AutoCloseable {
     public Map<GroupId, LogPosition> renew(
             ClusterId cluster, BackupNotes notes, Sealer sealer, Optional<Node> founder, long nowMillis)
             throws IOException {
+        checkState(!renewalBegun, "restored metadata are renewed only once");
+        renewalBegun = true;
         try {
             ClusterId found = system().begin().get(ClusterRows.CLUSTER_ID, ClusterRows.CLUSTER_ID_ROW);
             if (!cluster.equals(found)) {
@@ -283,10 +299,29 @@ public final class RestoredMetadata implements AutoCloseable {
                 finishDeletions(group, system, expected.values());
             }
             positions.put(GroupId.SYSTEM, commit(system(), system, notes.lastMillis(), nowMillis));
+            verifyStored(positions);
+            renewed = true;
             return positions;
         } catch (StoreException | RefusedException e) {
             throw new IOException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** The new Raft logs begin at these positions, so a state at another one would skip commands or refuse them. */
+    private void verifyStored(Map<GroupId, LogPosition> positions) {
+        verify(positions.keySet().containsAll(map().groups().keySet()), "a metadata group has not been renewed");
+        positions.forEach((group, position) -> verify(
+                store(group).applied().equals(new AppliedIndex(position.term(), position.index())),
+                "metadata group %s is not stored at its renewed position",
+                group.value()));
+    }
+
+    void checkSurveyIsOpen() {
+        checkState(!renewalBegun, "the disks must be surveyed before the metadata are renewed");
+    }
+
+    void checkRenewed() {
+        checkState(renewed, "the metadata have not been renewed");
     }
 
     /** Applies a command to the system group, durably. */
@@ -407,8 +442,9 @@ public final class RestoredMetadata implements AutoCloseable {
     }
 
     /**
-     * The clock names versions: it goes on from now, and as far ahead of the host's as it was. The log goes on far behind its last entry, so that
-     * no disk takes these metadata for an old copy, and in a term with which no former member can compete.
+     * Commits a group with its new clock and log position. The clock supplies the ids of versions, so it continues from now, with the lead
+     * that it had over the host's clock. The log continues far beyond its last entry, so that no disk mistakes these metadata for an old
+     * copy, and in a term with which no former member can compete.
      */
     private static LogPosition commit(GroupStore store, Transaction tx, long takenMillis, long nowMillis) {
         long clock = number(tx, Tables.CLOCK);

@@ -1,5 +1,7 @@
 package io.coffer.metaserver.restore;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
  *
  * <p>The slots of a coded volume have different bytes, and those of a scheme for each site have their sites, so a disk never gets a slot only because it is left over: it may be away with the chunks of
  * another. A slot without a disk gets one that is made up, and that the cluster replaces like a failed one.
+ *
+ * <p>Invariant: no disk gets two slots, and only a volume of plain copies changes its number of members.
  */
 final class VolumeRelocation {
     private final Volume volume;
@@ -99,7 +103,7 @@ final class VolumeRelocation {
         if (members.size() == before) {
             return new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members);
         }
-        // Only replicated volumes grow.
+        verify(!fixed, "volume %s would change its protection scheme", volume.id());
         VolumeKind grown = VolumeKind.of(volume).with(new ProtectionScheme.Replicated(members.size()));
         return new Volume(volume.id(), volume.epoch(), grown.toString(), grown.scheme(), volume.state(), members);
     }

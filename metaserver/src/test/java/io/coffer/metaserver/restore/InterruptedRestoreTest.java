@@ -1,6 +1,7 @@
 package io.coffer.metaserver.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
@@ -85,5 +86,21 @@ class InterruptedRestoreTest extends RestoreFixture {
         progress.advance(5);
         assertThat(lines)
                 .containsExactly("Stage 4 of 7, listing the disks: 60 %, expected to end at 1970-01-01T00:05:00Z.");
+    }
+
+    @Test
+    void theLossesAreNotCountedBeforeTheRenewal() throws Exception {
+        survey();
+
+        assertThatThrownBy(() -> new LostVersions(restored)).hasMessage("the metadata have not been renewed");
+    }
+
+    @Test
+    void noDiskIsSurveyedAfterTheRenewal() throws Exception {
+        restore(0);
+
+        assertThatThrownBy(() -> restored.survey()
+                        .add(node(member(0)), disks.of(member(0).node()).orElseThrow(), _ -> {}))
+                .hasMessage("the disks must be surveyed before the metadata are renewed");
     }
 }

@@ -307,4 +307,25 @@ final class RecoverCommandTest extends RecoveryHosts {
                 .contains("WARNING: The disks have a later backup");
         awaitWhole(6);
     }
+
+    @Test
+    void anUnexpectedFailurePutsTheSurvivingMetaserverBack() throws Exception {
+        found();
+        awaitBackup();
+        FakeHost first = hosts.getFirst();
+        hosts.subList(1, 3).forEach(FakeHost::close);
+        first.replies.add("y");
+        first.onQuestion = () -> {
+            if (first.replies.isEmpty()) {
+                throw new IllegalStateException("a fault before the installation");
+            }
+        };
+
+        FakeHost.Run failed = attempt(first, List.of(), "--key-file", keyFile, "--wait", "1s");
+
+        assertThat(failed.err()).contains("a fault before the installation");
+        assertThat(failed.out()).contains("put back as it was");
+        hosts.forEach(FakeHost::start);
+        awaitWhole(6);
+    }
 }
