@@ -2,7 +2,7 @@ package io.coffer.common.backup;
 
 import java.io.IOException;
 
-/** A repository can't be used as it was asked to; the message is a sentence for the person who asked. Nothing was changed. */
+/** A repository cannot be used in the requested way, and nothing was changed. The message is a sentence for the operator. */
 public class BackupException extends IOException {
     public BackupException(String message) {
         super(message);

@@ -17,12 +17,12 @@ import java.util.List;
  * never printed.
  */
 public final class BackupKey {
-    /** Backups hold secrets: whoever can read such a repository has them. */
+    /** No encryption. Anyone who can read such a repository has the secrets in its backups. */
     public static final BackupKey NONE = new BackupKey(List.of());
 
     private static final int MIN_CHARACTERS = 12;
 
-    /** The objection to a {@linkplain #isShort short} passphrase. */
+    /** The message that refuses a {@linkplain #isShort short} passphrase. */
     public static final String TOO_SHORT =
             "a new passphrase needs at least " + MIN_CHARACTERS + " characters: choose a longer one";
 
@@ -60,8 +60,8 @@ public final class BackupKey {
     }
 
     /**
-     * A file with a passphrase does what the passphrase does, whichever editor saved it: text is converted to plain UTF-8, and loses the
-     * white space around it. The file also opens a repository that was made with that white space, or with the unconverted bytes.
+     * The key in a file, whichever editor saved it: text is converted to plain UTF-8, and the white space around it is removed. The file
+     * also opens a repository that was made with that white space, or with the unconverted bytes.
      */
     public static BackupKey ofFile(byte[] content) throws BackupException {
         if (isEmpty(content)) {
@@ -96,7 +96,7 @@ public final class BackupKey {
         return Arrays.copyOf(content, length);
     }
 
-    /** Every byte of a binary key counts. */
+    /** Removes the white space around a text. A binary key stays as it is. */
     private static byte[] stripped(byte[] content) {
         try {
             return SecretText.decode(content).getBytes(StandardCharsets.UTF_8);
@@ -146,7 +146,7 @@ public final class BackupKey {
         return secrets.getFirst();
     }
 
-    /** Recognises the passphrase again. It is fast to compute, so it must be stored as a secret. */
+    /** A digest by which the passphrase can be recognised later. It is fast to compute, so it must be stored as a secret. */
     public String digest() throws BackupException {
         return HexFormat.of()
                 .formatHex(

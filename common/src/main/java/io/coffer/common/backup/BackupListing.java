@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * The backups of a repository.
  *
  * @param backups the newest first
- * @param unreadable why, by id: a damaged record, or one that a newer release has written
+ * @param unreadable the reasons why backups cannot be read, by their ids: the closing record is damaged, or a newer release has written it
  */
 public record BackupListing(List<BackupSummary> backups, SortedMap<String, String> unreadable) {
     public BackupListing {

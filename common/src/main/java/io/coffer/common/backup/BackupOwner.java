@@ -7,9 +7,9 @@ import java.util.HexFormat;
 import java.util.UUID;
 
 /**
- * Whose backups a repository keeps.
+ * The cluster whose backups a repository keeps.
  *
- * @param history made anew by each restore: the restored cluster has the old one's id, and from then on a history of its own
+ * @param history a random id that each restore replaces. It tells a restored cluster from the former one, which has the same cluster id
  * @param era changes with each renewal of the secrets; empty before the first
  */
 public record BackupOwner(ClusterId cluster, UUID history, String era) {

@@ -77,7 +77,7 @@ public final class BackupReader {
     /**
      * Reads everything back. A damaged piece is stored again by the next backup that needs it.
      *
-     * @param progress told how many bytes were read, again and again
+     * @param progress receives the total of the bytes read so far
      * @throws DamagedException if a file can't be restored
      */
     public void verify(LongConsumer progress) throws IOException {
@@ -120,7 +120,10 @@ public final class BackupReader {
         return reject(files.getOrDefault(path, table), problem);
     }
 
-    /** The same where a file is missing or the files do not fit together. It marks the list of files, because each file may be right in another backup. */
+    /**
+     * Marks a backup in which a file is missing, or whose files do not fit together. Only its list of files is marked, because each file
+     * may be right in another backup.
+     */
     public DamagedException reject(String problem) throws IOException {
         return reject(table, problem);
     }
@@ -133,7 +136,7 @@ public final class BackupReader {
                 "the backup " + summary.id() + " in " + target + " does not restore: " + problem + unmarked);
     }
 
-    /** Returns what to add to the report if the location can't be written. */
+    /** Withdraws damaged pieces. Returns an addition to the error message if the location cannot be written, and otherwise an empty text. */
     private String withdraw(Set<String> pieces) {
         try {
             withdrawals.add(pieces);

@@ -1,5 +1,8 @@
 package io.coffer.common.backup;
 
+import static com.google.common.base.Preconditions.checkState;
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.concurrent.Parallel;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
@@ -16,8 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The backups of one cluster in one location. Each content is there once, however many backups have it. One program at a time writes or deletes;
- * everybody may read meanwhile. Layout: {@code docs/internals/formats/backup.md}. Thread-safe; the target stays its owner's to close.
+ * The backups of one cluster in one location. Equal pieces are stored once, however many backups use them. Layout:
+ * {@code docs/internals/formats/backup.md}. Thread-safe. The caller closes the target.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>Only the owner writes or deletes backups, and only while it holds the {@link Lease}. Readers need no lease.
+ *   <li>An expiry never deletes the newest good backup, and deletes an older good one only after the newest has been read back.
+ *   <li>A closing record is deleted before its pieces, so no listed backup loses a piece ({@link Sweep}).
+ * </ol>
  */
 public final class BackupRepository {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRepository.class);
@@ -95,7 +106,8 @@ public final class BackupRepository {
     }
 
     /**
-     * Opens backups that were made before a restore, and goes on there: they belong to the restored cluster from now on, and the old one is refused.
+     * Opens a location with backups from before a restore, and makes the restored cluster its owner. The former cluster is refused from
+     * then on.
      *
      * @throws BackupException if they belong to a cluster with another id
      */
@@ -115,7 +127,7 @@ public final class BackupRepository {
         return new BackupRepository(before.target, owner, environment, true);
     }
 
-    /** Opens anybody's backups, for a restore: nothing can be changed. */
+    /** Opens the backups of any cluster for reading, as a restore does. */
     public static BackupRepository openToRead(BackupTarget target, BackupKey key) throws IOException {
         return openToRead(target, key, Environment.system(WallClock.SYSTEM));
     }
@@ -136,12 +148,12 @@ public final class BackupRepository {
         return owner;
     }
 
-    /** The location, for contents that are no part of a backup. */
+    /** The location, for files that belong to no backup, such as the log. */
     public BackupTarget target() {
         return target.target();
     }
 
-    /** The key for such contents. */
+    /** The key that seals the files in the location. */
     public RepositoryKey key() {
         return target.key();
     }
@@ -166,11 +178,9 @@ public final class BackupRepository {
         }
     }
 
-    /** Somebody may have taken the location over since it was opened. */
+    /** Takes the lease, and checks the owner again, because another cluster may have taken the location over since it was opened. */
     private Lease leaseOfOwner() throws IOException {
-        if (!writable) {
-            throw new IllegalStateException("opened to read");
-        }
+        checkState(writable, "the repository was opened only for reading");
         Lease lease = Lease.take(target.target(), environment);
         boolean owned = false;
         try {
@@ -266,7 +276,7 @@ public final class BackupRepository {
     }
 
     /**
-     * Deletes the backups that a rule lets go. No good one goes before the newest one was read back.
+     * Deletes the backups that have expired under a rule. No good one is deleted before the newest one has been read back.
      *
      * @return their ids
      * @throws BackupException if there is one that can't be read; it has to be deleted by its id first
@@ -276,7 +286,10 @@ public final class BackupRepository {
         return expire(rule.doubting(list().backups(), now), 1, now);
     }
 
-    /** The same at a time that the store trusts, with several threads that read back. Later backups stay. */
+    /**
+     * Like {@link #expire(ExpiryRule)}, but at a time that the store trusts, and with several threads that read back. Backups dated after
+     * that time stay.
+     */
     public List<String> expire(ExpiryRule rule, int threads, Instant now) throws IOException {
         try (Lease lease = leaseOfOwner()) {
             BackupListing listing = list();
@@ -287,6 +300,9 @@ public final class BackupRepository {
             while (true) {
                 Set<String> good = good(listing);
                 List<String> expired = rule.expired(listing.backups(), good, now);
+                verify(
+                        expired.isEmpty() || !expired.contains(newest(listing, good, now)),
+                        "the newest good backup would expire");
                 List<String> replaced = expired.stream().filter(good::contains).toList();
                 if (replaced.isEmpty() || canReplace(newest(listing, good, now), replaced, threads)) {
                     delete(expired, lease);
@@ -297,7 +313,8 @@ public final class BackupRepository {
     }
 
     /**
-     * Deletes the backups before a good one, once it was read back. Their changes decide, because a wrong clock may have dated any of them.
+     * Deletes the backups before a good one, once that has been read back. The log positions decide which are older, because a wrong clock
+     * may have dated any of them.
      */
     public void expireBefore(BackupSummary newest, int threads) throws IOException {
         try (Lease lease = leaseOfOwner()) {
@@ -315,7 +332,7 @@ public final class BackupRepository {
         }
     }
 
-    /** A rule keeps this one whenever it lets another one go. */
+    /** The newest good backup that is not dated in the future. There is one whenever a rule lets another backup expire. */
     private static String newest(BackupListing listing, Set<String> good, Instant now) {
         return listing.backups().stream()
                 .filter(backup -> good.contains(backup.id()) && !backup.time().isAfter(now))
@@ -350,7 +367,7 @@ public final class BackupRepository {
         return damaged.isEmpty();
     }
 
-    /** Those whose contents are all there, and weren't found damaged. */
+    /** The ids of the good backups: those whose pieces all exist and are not withdrawn. */
     private Set<String> good(BackupListing listing) throws IOException {
         Set<String> usable = new HashSet<>(target.list(SealedTarget.PIECES));
         usable.removeAll(new Withdrawals(target, environment).pieces());

@@ -8,19 +8,16 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * A place that keeps contents by name: a directory, or a prefix of a bucket. A name is {@code file} or {@code directory/file}, of lower-case
- * letters, digits and hyphens. {@link #toString} says where it is, for people. Thread-safe.
+ * A store of files by name: a directory, or a prefix of a bucket. A name is {@code file} or {@code directory/file}, of lower-case letters,
+ * digits and hyphens. {@link #toString} names the location for messages. Thread-safe.
  *
  * <p>Every call sees the changes of all earlier calls, also those from another machine.
  */
 public interface BackupTarget extends Closeable {
-    /** The longest content. */
+    /** The size limit of a file that is read or written in one call. */
     int MAX_BYTES = 16 << 20;
 
-    /**
-     * Keeps the content under the name, in the place of what was there. The name has all of it or what it had before, and all of it for good
-     * once this returned. After a failure it may be either.
-     */
+    /** Creates or replaces a file atomically. It is durable on return. After a failure, the name has either the former or the new content. */
     void put(String name, byte[] content) throws IOException;
 
     /**
@@ -36,10 +33,10 @@ public interface BackupTarget extends Closeable {
         return new ByteArrayInputStream(get(name));
     }
 
-    /** The names in a directory, without it, in any order; none if there is no such directory. */
+    /** The names of the files in a directory, without its path and in any order. Empty if there is no such directory. */
     List<String> list(String directory) throws IOException;
 
-    /** Deletes for good what is there of these. */
+    /** Deletes these files durably. Missing ones are ignored. */
     void delete(Collection<String> names) throws IOException;
 
     /** The size of the pieces into which a writer cuts files. It holds a few of them in memory. */
@@ -47,12 +44,12 @@ public interface BackupTarget extends Closeable {
         return Environment.PIECE_BYTES;
     }
 
-    /** Sees to it that {@link #useReserve} will make room, as far as there is any now. */
+    /** Sets aside the space that {@link #useReserve} frees, if the disk has room for it now. */
     default void keepReserve() throws IOException {}
 
-    /** Makes room for a few small contents on a full disk, without which nothing could be deleted in order. */
+    /** Frees space on a full disk for the lease and the withdrawals, which must be written before anything can be deleted safely. */
     default void useReserve() throws IOException {}
 
-    /** Removes what puts into a directory have left that didn't get to their end. Nobody may be writing there. */
+    /** Removes the temporary files that interrupted writes have left in a directory. No write may be under way there. */
     default void removeLeftovers(String directory) throws IOException {}
 }

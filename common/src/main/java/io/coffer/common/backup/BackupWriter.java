@@ -1,5 +1,8 @@
 package io.coffer.common.backup;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.StorageFile;
 import io.coffer.proto.backup.BackupMessages;
@@ -18,8 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one backup, and keeps others from changing the repository until it is closed. Only {@link #finish} makes it count; what a backup without
- * it has stored is found again by the next one. Several threads may add files at once.
+ * Writes one backup, and keeps other writers out of the repository until it is closed. Only {@link #finish} makes the backup exist. The
+ * next backup reuses the pieces of an unfinished one. Several threads may add files at once.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>A finished backup has every file that was offered to it, each under its own path.
+ *   <li>Its closing record is written last and under the lease, and stays only if none of its pieces was withdrawn or deleted meanwhile.
+ * </ol>
  */
 public final class BackupWriter implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupWriter.class);
@@ -35,12 +45,16 @@ public final class BackupWriter implements Closeable {
     private final PieceStore pieces;
     private final List<BackupMessages.StoredFile> files = new ArrayList<>();
     private final Set<String> paths = new HashSet<>();
+
+    /** The paths that were offered and are not stored yet. */
+    private final Set<String> pending = new HashSet<>();
+
     private final AtomicLong bytes = new AtomicLong();
     private final KnownFiles known;
     private volatile boolean diskFull;
     private boolean finished;
 
-    /** Owns the lease if it returns. */
+    /** Takes ownership of the lease, unless it throws. */
     BackupWriter(SealedTarget target, BackupOwner owner, Environment environment, Lease lease) throws IOException {
         this.target = target;
         this.owner = owner;
@@ -62,9 +76,12 @@ public final class BackupWriter implements Closeable {
         add(path, "", length, content);
     }
 
-    /** The same with a mark for {@link #addKnown}, which no file with other bytes has. An empty mark is not remembered. */
+    /**
+     * Adds a file with a mark by which {@link #addKnown} finds it later. No file with other bytes may have the same mark. An empty mark is
+     * not remembered.
+     */
     public void add(String path, String mark, long length, InputStream content) throws IOException {
-        requireNew(path);
+        beginFile(path);
         try {
             BackupMessages.StoredFile file = pieces.store(path, length, content);
             added(file);
@@ -79,7 +96,7 @@ public final class BackupWriter implements Closeable {
         }
     }
 
-    /** Adds what an open file has now, which must not change. */
+    /** Adds the content of an open file, which must not change meanwhile. */
     public void add(String path, StorageFile file) throws IOException {
         add(path, file.size(), new StorageInput(file));
     }
@@ -90,7 +107,7 @@ public final class BackupWriter implements Closeable {
      * @return false if it has to be added with its bytes
      */
     public boolean addKnown(String path, String mark, long length) throws IOException {
-        requireNew(path);
+        beginFile(path);
         BackupMessages.StoredFile same = known.reuse(owner.history() + mark, length);
         if (same == null) {
             return false;
@@ -100,30 +117,31 @@ public final class BackupWriter implements Closeable {
         return true;
     }
 
-    private synchronized void requireNew(String path) {
-        if (finished) {
-            throw new IllegalStateException("the backup is finished");
-        }
-        if (paths.contains(path)) {
-            throw new IllegalArgumentException("'" + path + "' is in the backup already");
-        }
+    private synchronized void beginFile(String path) {
+        checkState(!finished, "the backup is finished");
+        checkArgument(!paths.contains(path), "'%s' is in the backup already", path);
+        pending.add(path);
+    }
+
+    private synchronized void checkComplete() {
+        checkState(!finished, "the backup is finished");
+        checkState(pending.isEmpty(), "the backup would lack the files %s", pending);
     }
 
     private synchronized void added(BackupMessages.StoredFile file) {
-        paths.add(file.getPath());
+        checkState(paths.add(file.getPath()), "'%s' was added by two threads", file.getPath());
+        pending.remove(file.getPath());
         files.add(file);
         bytes.addAndGet(file.getLength());
     }
 
     /**
-     * Makes the backup count, for good. After a failure it either isn't there or is whole.
+     * Writes the closing record, which makes the backup exist durably. After a failure, the backup is either complete or absent.
      *
-     * @param point up to where it goes
+     * @param point the state of the cluster that the files contain
      */
     public BackupSummary finish(ClusterPoint point) throws IOException {
-        if (finished) {
-            throw new IllegalStateException("the backup is finished");
-        }
+        checkComplete();
         try {
             long stored = pieces.newBytes();
             BackupMessages.StoredFile table = ClosingRecords.storeTable(pieces, files);
@@ -149,7 +167,7 @@ public final class BackupWriter implements Closeable {
         }
     }
 
-    /** See {@link Withdrawals}. */
+    /** Deletes the closing record again if a piece was withdrawn while it was written. See {@link Withdrawals}. */
     private void requireStillUsable(String id) throws IOException {
         boolean usable = false;
         try {
@@ -162,7 +180,7 @@ public final class BackupWriter implements Closeable {
         }
     }
 
-    /** Lets others write. A backup that isn't finished leaves nothing that lists, and on a full disk nothing at all. */
+    /** Releases the lease. An unfinished backup is not listed, and if it has filled the disk, its pieces are deleted. */
     @Override
     public void close() {
         try {

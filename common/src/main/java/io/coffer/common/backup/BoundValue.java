@@ -1,5 +1,7 @@
 package io.coffer.common.backup;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.SystemGroupCalls;
@@ -86,9 +88,12 @@ public final class BoundValue<T> {
     /** Returns the stored value. The rule must not remove one. */
     public Optional<T> update(UnaryOperator<Optional<T>> rule) throws BackupException, RefusedException {
         ClusterKey newest = live.key().newest();
-        return stored.update(before -> rule.apply(before.map(Bound::value))
-                        .map(next ->
-                                new Bound<>(next, before.map(Bound::version).orElse(newest), live)))
+        return stored.update(before -> {
+                    Optional<T> after = rule.apply(before.map(Bound::value));
+                    verify(after.isPresent() || before.isEmpty(), "a change would remove %s", name);
+                    return after.map(
+                            next -> new Bound<>(next, before.map(Bound::version).orElse(newest), live));
+                })
                 .value()
                 .map(Bound::value);
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Closing records and the tables of files that they lead to, as messages. Layout: {@code docs/internals/formats/backup.md}. */
+/** Reads and writes the closing record of a backup, and the table of files that it names. Layout: {@code docs/internals/formats/backup.md}. */
 final class ClosingRecords {
     private ClosingRecords() {}
 

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Up to where a backup goes.
+ * The state of the cluster that a backup contains.
  *
  * @param release the release of the program that made the backup
  * @param appliedIndexes for each metadata group, the last log entry that the backup includes

@@ -44,12 +44,12 @@ public final class DirectoryTarget implements BackupTarget {
         }
     }
 
-    /** A disk that is full needs the room, and others may be glad of it. */
+    /** Deletes the temporary file of a failed write, because the disk may be full. */
     private void discard(String temporary) {
         try {
             files.delete(temporary);
         } catch (IOException e) {
-            // It isn't there, or the next one who tidies up removes it.
+            // The file does not exist, or the next sweep removes it.
         }
     }
 
@@ -106,7 +106,7 @@ public final class DirectoryTarget implements BackupTarget {
             try {
                 files.delete(name);
             } catch (FileNotFoundException e) {
-                // Perhaps deleted by one who had no time to make it durable.
+                // A process may have deleted it and crashed before the sync, so the directory is synced all the same.
             }
             directories.add(StoragePaths.parent(name));
         }
@@ -122,13 +122,13 @@ public final class DirectoryTarget implements BackupTarget {
         if (files.exists(RESERVE)) {
             return;
         }
-        // Some file systems keep no zeros.
+        // The content is random, because some file systems allocate no space for zeros.
         byte[] content = new byte[RESERVE_BYTES];
         new SplittableRandom(0).nextBytes(content);
         try {
             put(RESERVE, content);
         } catch (NoSpaceException e) {
-            // Perhaps after the next deletion.
+            // The next backup or sweep tries again.
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 /**
  * The clocks, threads and randomness that a repository uses, and the size of its units of work.
  *
- * @param pieceBytes the longest content that is stored as one; a few times as much is in memory
+ * @param pieceBytes the size of a piece. A writer holds a few pieces in memory
  */
 record Environment(
         WallClock clock,
@@ -23,7 +23,7 @@ record Environment(
         int pieceBytes) {
     static final int PIECE_BYTES = 8 << 20;
 
-    /** Lets time pass. */
+    /** Sleeps, or advances a simulated clock. */
     interface Pause {
         void sleep(Duration time) throws InterruptedIOException;
     }

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which backups stay: the last few, and those that are younger than some days. The newest good one always does.
+ * The retention of backups: the last few stay, and those that are younger than some days. The newest good one always stays.
  *
- * @param last 0 for none because of their number
- * @param days 0 for none because of their age
- * @param every the interval of the schedule, or zero. Further backups in between then push none of the last ones out early
+ * @param last the number of backups to keep; 0 if only their age counts
+ * @param days the age up to which backups are kept; 0 if only their number counts
+ * @param every the interval of the schedule, or zero. With it, extra backups do not make scheduled ones expire early
  */
 public record ExpiryRule(int last, int days, Duration every) {
     public ExpiryRule(int last, int days) {
@@ -27,8 +27,8 @@ public record ExpiryRule(int last, int days, Duration every) {
     }
 
     /**
-     * The rule for a host whose clock no store confirms. Its days leave out the time since the newest backup, and any long gap between two backups
-     * until a {@link TrustedTime#TRIAL} of further backups has followed it, because the clock may have jumped there.
+     * The rule for a host whose clock no store confirms, and may therefore have jumped. The time since the newest backup does not count
+     * towards the days. Nor does a long gap between two backups, until further backups have followed it for a {@link TrustedTime#TRIAL}.
      */
     ExpiryRule doubting(List<BackupSummary> newestFirst, Instant now) {
         long doubted = 0;
@@ -52,10 +52,10 @@ public record ExpiryRule(int last, int days, Duration every) {
     }
 
     /**
-     * Which ones go. A damaged one doesn't take the place of a good one. Nor does one that is dated in the future, which a wrong clock
-     * may have made long before the others.
+     * Returns the ids of the expired backups. A damaged backup does not count among those that are kept. Nor does one that is dated in the
+     * future, because a wrong clock may have made it long before the others.
      *
-     * @param newestFirst all there are
+     * @param newestFirst all backups
      * @param good ids of those that can be restored
      */
     List<String> expired(List<BackupSummary> newestFirst, Set<String> good, Instant now) {

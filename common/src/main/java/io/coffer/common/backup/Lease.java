@@ -1,5 +1,7 @@
 package io.coffer.common.backup;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.coffer.common.io.NoSpaceException;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
@@ -15,10 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The right to change a repository, which one has at a time: a content that its holder writes anew every few seconds. One that stays the same for
- * long enough is of somebody who crashed, and is deleted. No clocks are compared: who wants the lease watches it.
+ * The exclusive right to change a repository. It is a file that its holder rewrites every few seconds. A program that wants the lease
+ * watches that file, and deletes it if it stays unchanged for {@link #DEAD_AFTER}, because its holder must have crashed. No clocks are
+ * compared.
  *
- * <p>Somebody who was only slow may find out late that the lease is gone. {@link Withdrawals} keep the backups whole even then.
+ * <p>A holder that was only slow may notice late that it has lost the lease. {@link Withdrawals} keep the backups whole even then.
  */
 final class Lease implements Closeable {
     static final String DIRECTORY = "leases";
@@ -26,10 +29,10 @@ final class Lease implements Closeable {
     static final Duration RENEWAL = Duration.ofSeconds(5);
     static final Duration DEAD_AFTER = Duration.ofSeconds(40);
 
-    /** Others that come and go would keep somebody waiting for ever. */
+    /** The longest wait for the lease. Without a limit, a series of short holders could block a writer for ever. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
 
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int NAME_BYTES = 16;
     private static final int BEAT_BYTES = 16;
     private static final Logger LOG = LoggerFactory.getLogger(Lease.class);
@@ -57,7 +60,7 @@ final class Lease implements Closeable {
             taken = true;
         } finally {
             if (!taken) {
-                lease.giveBack();
+                lease.release();
             }
         }
         environment.threads().unstarted("backup-lease", lease::keep).start();
@@ -74,8 +77,8 @@ final class Lease implements Closeable {
             for (String other : target.list(DIRECTORY)) {
                 watch(other, others);
             }
-            // So that two don't go on meeting.
-            environment.pause().sleep(LOOK.plusMillis(environment.random().nextInt((int) LOOK.toMillis())));
+            // The pause is random, so that two writers do not collide again and again.
+            environment.pause().sleep(POLL_INTERVAL.plusMillis(environment.random().nextInt((int) POLL_INTERVAL.toMillis())));
         }
     }
 
@@ -135,7 +138,7 @@ final class Lease implements Closeable {
         }
     }
 
-    /** Shows that the holder is alive. */
+    /** Rewrites the lease's file, which shows that the holder is alive. */
     synchronized void renew() {
         if (ended.getCount() == 0) {
             return;
@@ -151,15 +154,16 @@ final class Lease implements Closeable {
         }
     }
 
-    /** @throws BackupException if somebody else took this one for dead */
+    /** @throws BackupException if another writer has deleted the lease as expired */
     void require() throws IOException {
+        checkState(ended.getCount() > 0, "the lease has been released");
         if (lost || !target.list(DIRECTORY).contains(id)) {
             throw new BackupException("somebody else began to write to " + target
                     + ", because nothing was heard of this backup for " + DEAD_AFTER.toSeconds() + " s");
         }
     }
 
-    private void giveBack() {
+    private void release() {
         try {
             target.delete(List.of(name(id)));
         } catch (IOException e) {
@@ -175,7 +179,7 @@ final class Lease implements Closeable {
     public void close() {
         ended.countDown();
         synchronized (this) {
-            giveBack();
+            release();
         }
     }
 

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Iterator;
 
-/** The bytes of a stored file, one piece at a time. The end comes only if all of them were those that were stored. */
+/** Reads a stored file, one piece at a time. At its end, the stream fails unless the length and the SHA-256 are those that were stored. */
 final class PieceInput extends InputStream {
     private final SealedTarget target;
     private final BackupMessages.StoredFile file;

@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Names of pieces: what {@link RepositoryKey#nameOf} says, and a random part. The random part is new whenever a content is stored
- * again, so that deleting the old piece, however late, can't meet the new one.
+ * The names of pieces. Each consists of {@link RepositoryKey#nameOf} and a random part. That part is new whenever the same bytes are stored
+ * again, so a delayed deletion of the old piece cannot hit the new one.
  */
 final class PieceNames {
     static final int RANDOM_BYTES = 8;
@@ -19,7 +19,7 @@ final class PieceNames {
 
     private PieceNames() {}
 
-    /** The part that tells the content. */
+    /** The part of a name that identifies the piece's bytes. */
     static String content(String name) {
         return name.substring(0, Math.min(name.length(), 2 * RepositoryKey.BYTES));
     }

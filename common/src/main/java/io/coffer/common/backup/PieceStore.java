@@ -25,7 +25,7 @@ final class PieceStore {
     private final String random;
     private final int pieceBytes;
 
-    /** Names by what they say of the content. */
+    /** The names of the usable pieces, by the part that identifies their bytes. */
     private final Map<String, String> known = new ConcurrentHashMap<>();
 
     private final Set<String> used = ConcurrentHashMap.newKeySet();
@@ -107,13 +107,14 @@ final class PieceStore {
                 .allMatch(name -> name.equals(known.get(PieceNames.content(name))));
     }
 
-    /** Uses the pieces of such a file once more. */
+    /** Notes that this backup also uses the pieces of a file that an earlier one has stored. */
     void reuse(BackupMessages.StoredFile file) throws IOException {
         used.addAll(PieceNames.unpack(file.getPieces()));
     }
 
     /**
-     * Looks whether all pieces that were used are there to stay. First for withdrawals, because a withdrawal is forgotten once its pieces are gone.
+     * Checks that all pieces of this backup exist and are not withdrawn. The withdrawals are read first, because a withdrawal is deleted
+     * once its pieces are gone.
      *
      * @throws BackupException if one was withdrawn since, or deleted
      */

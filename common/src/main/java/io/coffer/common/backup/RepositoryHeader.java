@@ -69,7 +69,7 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
             try {
                 return Optional.of(decode(target.get(name), target));
             } catch (FileNotFoundException e) {
-                // The other one may be there.
+                // The other copy may exist.
             } catch (DamagedException e) {
                 damage = Optional.of(e);
             }
@@ -80,7 +80,7 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
         return Optional.empty();
     }
 
-    /** Writes both copies, but for those that are right already. */
+    /** Writes each of the two copies, unless it has this content already. */
     void save(BackupTarget target) throws IOException {
         byte[] content = encode();
         for (String name : List.of(COPY, NAME)) {
@@ -124,7 +124,7 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
                 return new RepositoryHeader(BackupMessages.RepositoryHeader.parseFrom(body));
             }
         } catch (InvalidProtocolBufferException e) {
-            // Damaged as well.
+            // A body that cannot be parsed is damaged too.
         }
         throw damaged(target);
     }
@@ -164,7 +164,7 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
                         .open(WRAPPED, message.getKey().asReadOnlyByteBuffer());
                 return new RepositoryKey(opened, true, environment.random());
             } catch (GeneralSecurityException e) {
-                // The next one may fit.
+                // Another form of the same passphrase may open it.
             }
         }
         throw new BackupException("this passphrase or key file doesn't open the backups in " + target);

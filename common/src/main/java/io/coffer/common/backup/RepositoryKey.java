@@ -12,8 +12,8 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 
 /**
- * The key of a repository, which seals contents under their names and makes names of contents. Where nothing is encrypted everybody may know it,
- * and a seal proves only that nothing was damaged. Layout: {@code docs/internals/formats/backup.md}. Thread-safe.
+ * The key of a repository. It seals each file under its name, and derives the names of pieces. In an unencrypted repository the key is
+ * public, and a seal only detects damage. Layout: {@code docs/internals/formats/backup.md}. Thread-safe.
  */
 public final class RepositoryKey {
     static final int BYTES = 32;
@@ -29,7 +29,7 @@ public final class RepositoryKey {
     private final byte[] proving;
     private final Sealer sealer;
 
-    /** @param key {@link #BYTES} of them */
+    /** @param key the key material, of {@link #BYTES} bytes */
     RepositoryKey(byte[] key, boolean encrypting, SecureRandom random) {
         this.encrypting = encrypting;
         this.naming = mac(key, "names of contents".getBytes(StandardCharsets.UTF_8));
@@ -42,8 +42,8 @@ public final class RepositoryKey {
     }
 
     /**
-     * The name of a piece of a file: the same for the same bytes behind the same beginning. Without the key it doesn't tell whether some known
-     * bytes are there.
+     * The name of a piece of a file. It is the same for two files that are equal up to the end of the piece. Without the key, it does not
+     * reveal whether the repository has some known bytes.
      *
      * @param start where the piece begins in the file
      * @param digest SHA-256 of the file up to the piece's end, which is computed for the whole file anyway
@@ -68,7 +68,7 @@ public final class RepositoryKey {
                 .array();
     }
 
-    /** @throws BackupException if it was damaged, was something else's, or has a newer form */
+    /** @throws BackupException if it is damaged, was sealed under another name, or has a newer format */
     public byte[] open(String name, byte[] sealed) throws BackupException {
         // A piece is only read for a closing record of a known version, so another version in it is damage.
         if (sealed.length > 0 && sealed[0] > VERSION && !name.startsWith(SealedTarget.PIECES)) {

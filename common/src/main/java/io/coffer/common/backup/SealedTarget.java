@@ -5,19 +5,19 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 
-/** A target seen through the key of its repository: contents are sealed on their way there and opened on their way back. Thread-safe. */
+/** A target that seals each file with the repository's key when it is written, and opens it when it is read. Thread-safe. */
 record SealedTarget(BackupTarget target, RepositoryKey key) {
-    /** Closing records. */
+    /** The directory of the closing records. */
     static final String BACKUPS = "backups";
 
-    /** Contents of files. */
+    /** The directory of the pieces. */
     static final String PIECES = "pieces";
 
     void put(String name, byte[] content) throws IOException {
         target.put(name, key.seal(name, content));
     }
 
-    /** @throws DamagedException also if it isn't there, which the caller knows to be wrong */
+    /** @throws DamagedException also if the file is missing, because callers ask only for files that must exist */
     byte[] get(String name) throws IOException {
         byte[] sealed;
         try {

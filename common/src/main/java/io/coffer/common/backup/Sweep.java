@@ -9,12 +9,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Deletes the pieces that no backup uses. Needs the lease; see {@link Withdrawals} for those who go on without knowing that they lost theirs. */
+/**
+ * Deletes the pieces that no backup uses. The caller must hold the lease.
+ *
+ * <p>Invariant: a piece is withdrawn, and the closing records are read again, before it is deleted. So it is safe even from a writer that
+ * has lost its lease without knowing it (see {@link Withdrawals}).
+ */
 final class Sweep {
-    /** Deleted at a time. */
+    /** The number of pieces that are deleted at a time. */
     private static final int BATCH = 100;
 
-    /** Between two batches: deleting fast makes disks slow for others. */
+    /** The pause between two batches. Fast deletion would slow the disk down for its other users. */
     private static final Duration REST = Duration.ofMillis(50);
 
     private final SealedTarget target;
@@ -22,7 +27,7 @@ final class Sweep {
     private final Lease lease;
     private final Withdrawals withdrawals;
 
-    /** Closing records that were read already, which never change. */
+    /** The ids of the backups whose pieces are in {@link #needed}. A closing record never changes, so each is read once. */
     private final Set<String> seen = new HashSet<>();
 
     private final Set<String> needed = new HashSet<>();
@@ -34,9 +39,9 @@ final class Sweep {
         this.withdrawals = new Withdrawals(target, environment);
     }
 
-    /** @throws BackupException if there is a backup of which it can't be said what it uses; nothing is deleted then */
+    /** @throws BackupException if the pieces of a backup cannot be determined; nothing is deleted then */
     void removeUnused() throws IOException {
-        lookForBackups();
+        readNewBackups();
         target.target().removeLeftovers(SealedTarget.PIECES);
         target.target().removeLeftovers(SealedTarget.BACKUPS);
         Set<String> stored = new HashSet<>(target.list(SealedTarget.PIECES));
@@ -46,7 +51,7 @@ final class Sweep {
             lease.require();
             List<String> batch = unused.subList(at, Math.min(unused.size(), at + BATCH));
             withdraw(batch);
-            lookForBackups();
+            readNewBackups();
             List<String> names = batch.stream()
                     .filter(piece -> !needed.contains(piece))
                     .map(piece -> SealedTarget.PIECES + '/' + piece)
@@ -68,7 +73,7 @@ final class Sweep {
         }
     }
 
-    private void lookForBackups() throws IOException {
+    private void readNewBackups() throws IOException {
         for (String id : target.list(SealedTarget.BACKUPS)) {
             if (!seen.contains(id)) {
                 needed.addAll(uses(target, id));

@@ -570,4 +570,16 @@ final class BackupRepositoryTest {
         }
         return known;
     }
+
+    @Test
+    void aBackupThatLacksAnOfferedFileCannotBeFinished() throws Exception {
+        BackupRepository repository = open();
+        try (BackupWriter writer = repository.write()) {
+            assertThat(writer.addKnown("forgotten", "mark", 5)).isFalse();
+
+            assertThatThrownBy(() -> writer.finish(TestEnvironment.point(1)))
+                    .hasMessage("the backup would lack the files [forgotten]");
+        }
+        assertThat(repository.list().backups()).isEmpty();
+    }
 }

@@ -76,4 +76,14 @@ final class LeaseTest {
         });
         Lease.take(target, environment).close();
     }
+
+    @Test
+    void aReleasedLeaseAllowsNothingEvenIfItsFileHasStayed() throws Exception {
+        Lease lease = Lease.take(target, environment(time::advance));
+        String file = Lease.DIRECTORY + '/' + target.list(Lease.DIRECTORY).getFirst();
+        lease.close();
+        target.put(file, new byte[1]);
+
+        assertThatThrownBy(lease::require).hasMessage("the lease has been released");
+    }
 }

@@ -26,7 +26,7 @@ public final class BackupOptions extends EndpointOptions {
         return at(location, System.getenv());
     }
 
-    /** The same with other variables of AWS. */
+    /** Like {@link #at(String)}, but takes the AWS variables from the given environment. */
     public BackupPlace at(String location, Map<String, String> environment) throws IOException {
         if (unencrypted == (keyFile != null)) {
             throw new ParameterException(command.commandLine(), "Give --key-file, or --unencrypted");

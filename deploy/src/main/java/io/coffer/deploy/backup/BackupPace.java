@@ -18,7 +18,7 @@ final class BackupPace {
     /** How far a backup may run ahead of its pace, so that a small one never waits. */
     private static final Duration BURST = Duration.ofSeconds(2);
 
-    /** A thread holds up to four copies of a piece, which is an eighth of this. */
+    /** The heap that is required for each thread. A thread holds up to four copies of a piece, which take an eighth of this. */
     private static final long HEAP_PER_THREAD = 256L << 20;
 
     private static final int MAX_THREADS = 16;
@@ -30,12 +30,12 @@ final class BackupPace {
     private final long totalBytes;
     private final Duration longest;
 
-    /** When the work so far is paid for. */
+    /** The time at which the work so far would have ended at the allowed pace. */
     private long paidNanos = System.nanoTime() - BURST.toNanos();
 
     /**
      * @param totalBytes the bytes that the backup has to read
-     * @param longest a backup that would take longer within these limits exceeds them
+     * @param longest the time limit. A backup that would exceed it at the usual pace runs faster
      */
     BackupPace(long totalBytes, Duration longest) {
         this.longest = longest;
@@ -48,7 +48,7 @@ final class BackupPace {
         return Math.clamp(Math.min(host.availableProcessors(), host.maxMemory() / HEAP_PER_THREAD), 1, MAX_THREADS);
     }
 
-    /** The time that some work counts for. */
+    /** The time that reading these bytes, with this processor time, should take at the allowed pace. */
     long costNanos(long bytes, long usedNanos) {
         long gentle = Math.max(TimeUnit.SECONDS.toNanos(bytes) / BYTES_PER_SECOND, (long) (usedNanos / processors));
         return Math.min(gentle, (long) ((double) bytes / totalBytes * longest.toNanos()));

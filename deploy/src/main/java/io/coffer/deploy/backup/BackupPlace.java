@@ -63,7 +63,7 @@ public record BackupPlace(String location, String key, Access access) {
                         order.authorities()));
     }
 
-    /** The key; never shown. */
+    /** The decoded encryption key. */
     public BackupKey backupKey() throws BackupException {
         try {
             return key.isEmpty()
@@ -74,7 +74,10 @@ public record BackupPlace(String location, String key, Access access) {
         }
     }
 
-    /** Backups in a directory of the store would be lost with it, and a store doesn't start beside files that aren't its own. */
+    /**
+     * Refuses a location inside a directory of the store. Its backups would be lost with the store, and the store does not start beside
+     * foreign files.
+     */
     void requireOutside(List<String> directories) throws IOException {
         if (S3Location.isS3(location)) {
             return;
@@ -102,7 +105,7 @@ public record BackupPlace(String location, String key, Access access) {
                 + "' below '[Service]' (or 'ProtectSystem=full' if it is on a drive of its own, whose failure would otherwise prevent a start), and restart the service";
     }
 
-    /** Opens it; the caller closes it. */
+    /** Opens the location. The caller closes it. */
     public BackupTarget open() throws IOException {
         return S3Location.isS3(location) ? bucket() : directory();
     }

@@ -40,7 +40,8 @@ public final class BackupProof {
     }
 
     /**
-     * Damage is marked in the backup's location, so that the backup does not count as a good one and later ones do not share it.
+     * Verifies a backup. Any damage is marked in its location, so that the backup no longer counts as good and later backups do not reuse
+     * its pieces.
      *
      * @throws DamagedException if the backup does not restore
      */
@@ -80,7 +81,8 @@ public final class BackupProof {
             }
             String path = damage.get().path();
             String problem = String.valueOf(damage.get().getMessage());
-            // A manifest is also blamed for a missing table, and an intact backup may have the same one.
+            // RocksDB also blames the manifest for a missing table, and an intact backup may share that manifest. So
+            // only a table is marked as damaged.
             throw StoreFiles.holdsRows(path) ? backup.reject(path, problem) : backup.reject(problem);
         }
     }

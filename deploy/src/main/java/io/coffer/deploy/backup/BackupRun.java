@@ -27,7 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes one backup on a thread of its own. Another thread asks how far it is and gives it up when it hangs. */
+/**
+ * Writes one backup on its own thread. The {@link BackupWorker} polls its progress, and cancels it if it hangs.
+ *
+ * <p>Invariant: the store releases the data that it has kept for earlier backups, and old backups expire, only after this backup is
+ * complete.
+ */
 final class BackupRun {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRun.class);
 
@@ -45,7 +50,7 @@ final class BackupRun {
 
     private final Thread thread = Thread.ofPlatform().daemon().name("backup").unstarted(this::run);
 
-    /** Once it has ended, it stays as it is. */
+    /** The progress, which no longer changes once the backup has ended. */
     private final AtomicReference<BackupJob.Progress> progress =
             new AtomicReference<>(BackupJob.Progress.running(0, 0));
 
@@ -91,7 +96,7 @@ final class BackupRun {
         return thread.join(atMost);
     }
 
-    /** Keeps its images, or gives it up if it hangs, and says how far it is. To be called every few seconds. */
+    /** Extends the hold on the images, cancels the backup if it hangs, and returns its progress. Call it every few seconds. */
     BackupJob.Progress check() {
         MetadataImages held = images;
         try {

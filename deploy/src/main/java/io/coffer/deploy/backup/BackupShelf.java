@@ -69,7 +69,7 @@ public final class BackupShelf implements AutoCloseable {
                     .or(unscheduled)
                     .or(() -> agenda.job()
                             .filter(last -> last.progress().state() == BackupJob.State.DONE)
-                            // A job has lost its secrets, so this opens only a directory that is not encrypted.
+                            // A stored job no longer has its secrets, so this opens only an unencrypted directory.
                             .map(last -> BackupPlace.of(last.order())))
                     .map(at -> answer(at, ended, verify))
                     .orElse(StoredBackups.unknown("no backup location is known"));
@@ -106,7 +106,7 @@ public final class BackupShelf implements AutoCloseable {
         return new StoredBackups(items, at.location(), reading, listed.problem());
     }
 
-    /** The command verifies backups too, without this process. */
+    /** Whether the location records a later verification than this process knows. The command {@code backup verify} writes such records too. */
     private static boolean isVerifiedLater(StoredBackup listed, StoredBackup own) {
         return own.state() == State.VERIFIED
                 && listed.state() == State.VERIFIED

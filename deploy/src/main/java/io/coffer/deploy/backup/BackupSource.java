@@ -34,13 +34,14 @@ public record BackupSource(
     public static final String CLUSTER_KEY = "keys/" + ClusterKey.FILE;
 
     /**
-     * Adds the files beside the groups, and makes the backup count.
+     * Adds the files that belong to no group, and finishes the backup.
      *
      * @param secrets those that open the backup
      */
     BackupSummary finish(BackupWriter writer, MetadataImages images, Bound<?> secrets) throws IOException {
         SortedMap<String, byte[]> files = new TreeMap<>(belongings.read());
-        // The key is taken last, so it opens the images, and shows whether anything above belongs to a renewal.
+        // The cluster key is read last. It then opens everything in the images, and the call fails if a renewal has
+        // changed the key meanwhile.
         files.put(CLUSTER_KEY, secrets.requireClusterKey().bytes());
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             writer.add(file.getKey(), file.getValue().length, new ByteArrayInputStream(file.getValue()));

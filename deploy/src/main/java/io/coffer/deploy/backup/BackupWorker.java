@@ -1,5 +1,7 @@
 package io.coffer.deploy.backup;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.ExpiryRule;
@@ -24,11 +26,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the backups that are ordered from this process, one at a time, and those of the schedule when it is this process' turn. It runs in every metaserver
- * and in a store of one process, and looks at the {@link BackupJobs} once a second. Thread-safe.
+ * Makes the backups that are assigned to this process, one at a time, and begins the scheduled ones if this process is their writer. It
+ * runs in every metaserver and in a single node, and polls the {@link BackupJobs} once a second. Thread-safe.
  */
 public final class BackupWorker implements AutoCloseable, Measured {
-    private static final Duration LOOKS = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LONGEST_SLEEP = Duration.ofSeconds(5);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
@@ -37,9 +39,9 @@ public final class BackupWorker implements AutoCloseable, Measured {
     private final BackupJobs jobs;
     private final Supplier<ClusterMap> map;
     private final WallClock clock;
-    private final Scheduler.Running looks;
+    private final Scheduler.Running polling;
 
-    /** The backup that runs, or whose end the system group hasn't been told yet. */
+    /** The backup that is running, or whose end has not been reported to the system group yet. */
     private volatile @Nullable BackupRun current;
 
     /** The progress of the current backup. Only the job's thread uses it. */
@@ -67,7 +69,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
                 "coffer.backup.overdue",
                 "1 if the newest backup of the metadata is too old",
                 () -> health.overdue() ? 1 : 0);
-        this.looks = scheduler.start(Job.of(JobKind.BACKUP, this::step, Duration.ZERO, LOOKS)
+        this.polling = scheduler.start(Job.of(JobKind.BACKUP, this::step, Duration.ZERO, POLL_INTERVAL)
                 .watching(Changes.Kind.SETTINGS)
                 .awakeWhile(() -> hasAgenda, LONGEST_SLEEP)
                 .reporting(() -> written)
@@ -85,7 +87,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
         return Optional.ofNullable(unscheduled);
     }
 
-    /** Only the writer of the schedule reports it, so that there is one alarm. */
+    /** The time by which the scheduled backup is overdue. Only its writer reports that, so that there is a single alarm. */
     private Duration lateness() throws BackupException {
         BackupAgenda agenda = jobs.agenda();
         Optional<NodeId> writer = agenda.schedule().flatMap(schedule -> agenda.writerOf(schedule.order(), map.get()));
@@ -105,7 +107,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
         return metrics;
     }
 
-    /** A pass lasts as long as a backup. Its steps wait for the backup, so that the end is reported at once. */
+    /** Finds a job, or reports the progress of the running backup. The step waits on that backup, so that its end is reported at once. */
     private Step.Progress step() throws BackupException, JobException, InterruptedException {
         BackupRun running = current;
         if (running == null) {
@@ -113,7 +115,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
             health = jobs.health();
             findWork();
         } else {
-            running.await(LOOKS);
+            running.await(POLL_INTERVAL);
             BackupJob.Progress progress = running.check();
             written = new Job.Amount(progress.bytes(), progress.totalBytes());
             health = jobs.health();
@@ -145,6 +147,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
     }
 
     private void take(BackupJob job, Bound<BackupAgenda> agenda) throws BackupException {
+        checkState(current == null, "this process is writing another backup");
         if (job.progress().state() == BackupJob.State.RUNNING) {
             jobs.report(job.number(), job.progress().failed("the server was restarted while it wrote the backup"));
         } else if (jobs.report(job.number(), BackupJob.Progress.running(0, 0))) {
@@ -176,7 +179,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
     /** Gives up the backup that runs. */
     @Override
     public void close() throws InterruptedException {
-        looks.close();
+        polling.close();
         BackupRun running = current;
         if (running != null) {
             running.giveUp("the server stops");

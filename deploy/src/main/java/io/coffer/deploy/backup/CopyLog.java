@@ -1,5 +1,8 @@
 package io.coffer.deploy.backup;
 
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.base.Verify;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
@@ -31,22 +34,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of the backup on one data disk. A thread of its own brings it to the latest cut, so that no disk waits for another. After a failure, and
- * in a new process, it finds its position on the disk. Thread-safe.
+ * The log of the backup on one data disk. Its own thread appends the entries up to the latest cut, so that no disk waits for another. After
+ * a failure or a restart, it reads its position from the disk. Thread-safe.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>Only the holder of {@link #working} appends to the log or moves its position.
+ *   <li>A cut counts as written only once it is durable, and the disk has images that the log continues without a gap.
+ *   <li>Segments expire only once the disk has complete images that were taken after them.
+ * </ol>
  */
 final class CopyLog {
     private static final Logger LOG = LoggerFactory.getLogger(CopyLog.class);
 
-    /** Finding the position again reads a segment. */
+    /** The pause after a failure. Each new attempt reads a whole segment to find the end of the log. */
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
 
-    /** The metaservers keep their entries no longer for a log that does not move. */
+    /** How long the metaservers keep their entries for a log that makes no progress. */
     private static final Duration WAITED_FOR = Duration.ofMinutes(5);
 
-    /** New images cost at most their own size, so they add no more than half to the bytes of the log. */
+    /**
+     * The log may grow to this multiple of the images' size before new images replace it. So images add at most half to the bytes that are
+     * written.
+     */
     private static final int LOG_PER_IMAGE = 2;
 
-    /** A replay of so many segments takes seconds. */
+    /** A log may always have this many segments, however small its images are. Their replay takes only seconds. */
     private static final int LEAST_SEGMENTS = 5;
 
     /** Deleted keys and objects stay in the log and in the images before it, so even a short log is replaced after this time. */
@@ -111,14 +125,14 @@ final class CopyLog {
         this.changed = changed;
     }
 
-    /** The metadata may have changed, so the log is behind until it has a later cut. */
+    /** Notes that the metadata may have changed. The log counts as behind until it has stored a later cut. */
     synchronized void noteChange(long millis) {
         if (behindSinceMillis == 0) {
             behindSinceMillis = millis;
         }
     }
 
-    /** Returns at once. A cut that the disk has already costs nothing. */
+    /** Has the log's thread store a cut, unless the disk has it already. It does not wait. */
     synchronized void offer(Offer offer) {
         latest = offer;
         if (!offer.moment.equals(written)) {
@@ -168,6 +182,7 @@ final class CopyLog {
     }
 
     private void store(Offer offer) throws IOException {
+        checkState(working.isHeldByCurrentThread(), "the log is written without its lock");
         BackupLog log = files != null ? files : resume();
         Position from = require(position);
         LogPositions to = offer.cut.positions();
@@ -210,7 +225,10 @@ final class CopyLog {
         return BackupLog.segmentName(BackupLog.LOG, nextNumber.getAndIncrement(), ThreadLocalRandom.current());
     }
 
-    /** Images from before cluster version 9 show no single moment, so no log continues them. */
+    /**
+     * Reads the newest images and the end of the log from the disk. Images from before cluster version 9 are ignored: their groups were
+     * copied at different moments, so no log can continue them.
+     */
     private BackupLog resume() throws IOException {
         position = null;
         BackupRepository repository =
@@ -264,7 +282,7 @@ final class CopyLog {
                 && LogChain.positionsOf(newest).sum() >= end.origin;
     }
 
-    /** Whether it has no use without new images, has filled its disk, or has become long or old against its images. */
+    /** Whether the copy needs new images: its log has a gap, has filled the disk, is too long for its images, or these are more than a day old. */
     boolean needsImages(long nowMillis) {
         Position end = position;
         BackupSummary newest = images;
@@ -279,14 +297,14 @@ final class CopyLog {
                         && Math.abs(nowMillis - newest.time().toEpochMilli()) > LONGEST_LIFE.toMillis());
     }
 
-    /** Has the next cut begin a segment. Returns the number below which the segments have only entries from before this call. */
+    /** Makes the next cut begin a new segment. Segments below the returned number have only entries from before this call. */
     long roll() {
         long below = nextNumber.get();
         rolls = true;
         return below;
     }
 
-    /** Destroys the whole copy, while nothing is appended. */
+    /** Destroys the whole copy. No entry is appended meanwhile. */
     void clear() throws IOException {
         working.lock();
         try {
@@ -338,6 +356,7 @@ final class CopyLog {
 
     /** Deletes the segments that verified images have replaced. */
     void expire(BackupRepository repository, BackupSummary made, long below) throws IOException {
+        Verify.verify(below <= nextNumber.get(), "segments that are still to be written would expire");
         BackupLog log = BackupLog.of(repository);
         log.expire(below, LogChain.positionsOf(made));
         var _ = count(log);
@@ -356,7 +375,10 @@ final class CopyLog {
         }
     }
 
-    /** The end of the log; empty unless it has moved lately. */
+    /**
+     * The end of the log, after which the metaservers must keep their entries. Empty if the log is broken or has made no progress for
+     * {@link #WAITED_FOR}.
+     */
     Optional<LogPositions> end() {
         return Optional.ofNullable(position)
                 .filter(known -> !isBroken && System.nanoTime() - known.nanos < WAITED_FOR.toNanos())
@@ -368,7 +390,7 @@ final class CopyLog {
         return Optional.ofNullable(written);
     }
 
-    /** 0 while it has the last cut. */
+    /** The time since which the log has been behind; 0 while it has the latest cut. */
     synchronized long behindSinceMillis() {
         return behindSinceMillis;
     }
@@ -377,7 +399,7 @@ final class CopyLog {
         return problem;
     }
 
-    /** The time for which the disk's node is away does not count against it. */
+    /** Forgets the delay and the problem while the disk's node is down, so that the disk does not count as failing for that. */
     synchronized void noteAbsence() {
         written = null;
         behindSinceMillis = 0;

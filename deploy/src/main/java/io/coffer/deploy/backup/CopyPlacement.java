@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /** Chooses the data disks that have a copy of the metadata backup. */
 public final class CopyPlacement {
-    /** Even objects without redundancy would all be lost with a single copy. */
+    /** The least number of copies. With a single one, the loss of one disk would lose all objects, also those on other disks. */
     private static final int LEAST = 2;
 
     private CopyPlacement() {}
@@ -79,7 +79,10 @@ public final class CopyPlacement {
         return chosen;
     }
 
-    /** Once each disk that stays has a copy, a further one on a drained disk would protect no chunk, and would keep its drain from ending. */
+    /**
+     * The number of copies to place. It is at most the number of disks that stay, because a copy on a drained disk would protect no data
+     * and would keep the drain from ending.
+     */
     private static int wanted(ClusterMap map, Set<DiskId> drained) {
         long staying = map.disks().values().stream()
                 .filter(disk -> !drained.contains(disk.id()) && !map.isGone(locationOf(disk)))
@@ -87,7 +90,10 @@ public final class CopyPlacement {
         return staying == 0 ? copies(map) : (int) Math.min(copies(map), staying);
     }
 
-    /** A drain needs no approval and may never end, so it narrows the spread of the copies only once the objects have left too. */
+    /**
+     * The draining disks that no volume uses any more. Only these lose their copies: a drain needs no approval and may never end, so it
+     * must not reduce the spread of the copies earlier.
+     */
     static Set<DiskId> drained(ClusterMap map) {
         Set<DiskId> drained =
                 map.disks().keySet().stream().filter(map::isDraining).collect(Collectors.toCollection(HashSet::new));

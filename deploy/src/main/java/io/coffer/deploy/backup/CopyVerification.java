@@ -18,7 +18,7 @@ final class CopyVerification {
 
     private final Signal ended;
 
-    /** Stays until its success is stored. */
+    /** The running or last pass. It is kept until its success is in the stored state. */
     private volatile @Nullable Pass pass;
 
     private record Pass(long generation, long begunMillis, Thread thread, CompletableFuture<String> problem) {}
@@ -28,7 +28,7 @@ final class CopyVerification {
         this.ended = ended;
     }
 
-    /** A failed verification is repeated after the backup that repairs its damage. */
+    /** Begins a pass if one is due. A failed pass is repeated once a new backup has repaired the damage. */
     void beginIfDue(List<DiskCopy> reachable, DiskBackupState known, long generation, long nowMillis) {
         Pass last = pass;
         boolean isDue = last != null

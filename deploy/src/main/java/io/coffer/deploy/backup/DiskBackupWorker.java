@@ -1,5 +1,8 @@
 package io.coffer.deploy.backup;
 
+import static com.google.common.base.Preconditions.checkState;
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.Bound;
 import io.coffer.common.backup.disk.DiskBackupState;
@@ -46,28 +49,39 @@ import org.slf4j.LoggerFactory;
 /**
  * Places the copies of the backup on the data disks, gives them images, and stores their state. The {@link LogShipper} keeps them current
  * between their images. It runs in every metaserver, and works in the one that the {@link DiskBackupState} names. Thread-safe.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>All copies belong to the generation of the current recovery key, and none is written while a renewal pauses the backup.
+ *   <li>No disk is cleared and written at once, and none is cleared before the chosen copies are verified and one of them is readable.
+ *   <li>The stored marks are those of the oldest reachable copy, so the store keeps the deleted data that any of these copies names.
+ * </ol>
  */
 public final class DiskBackupWorker implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(DiskBackupWorker.class);
-    private static final Duration LOOKS = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    /** The other metaservers look more often, because the backup stands still until one of them has taken over. */
-    private static final Duration STANDBY_LOOKS = Duration.ofSeconds(1);
+    /**
+     * The metaservers that do not write the backup poll more often, because it makes no progress between the loss of its writer and their
+     * takeover.
+     */
+    private static final Duration STANDBY_POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** The least time between two rounds of images, and between two readings of the marks. */
-    private static final Duration INTERVAL = Duration.ofSeconds(24);
+    private static final Duration ROUND_INTERVAL = Duration.ofSeconds(24);
 
-    /** A stopping server waits so long, so that the changes before its stop reach all copies while the groups still have their members. */
-    private static final Duration LINGERING = Duration.ofSeconds(1);
+    /** How long a stopping server waits, so that the last changes reach all copies while the groups still have their majorities. */
+    private static final Duration STOP_DELAY = Duration.ofSeconds(1);
 
     /** A disk that has failed for so long loses its copy to another, and is avoided for {@link #AVOIDED_FOR}. */
     private static final Duration FAILING_AFTER = Duration.ofMinutes(1);
 
-    /** The same for a disk whose host is away. A restart should not cost a full copy. */
+    /** A disk whose host has been down for this time loses its copy too. It is long, so that a restart does not cause a full new copy. */
     private static final Duration ABSENT_AFTER = Duration.ofMinutes(5);
 
     private static final Duration AVOIDED_FOR = Duration.ofHours(1);
-    /** Images that fail for so long fail the job, because the log grows without them although the backup is current. */
+    /** The job fails once no images could be written for this time. The backup is still current then, but its log grows without limit. */
     private static final Duration IMAGES_FAILING_AFTER = Duration.ofHours(1);
 
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
@@ -85,7 +99,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private final CopyVerification verification = new CopyVerification(ended);
     private final LogShipper shipper;
     private final Scheduler.Running shipping;
-    private final Scheduler.Running looks;
+    private final Scheduler.Running polling;
 
     /** Changed under this object's lock. */
     private final Map<DiskId, DiskCopy> copies = new ConcurrentHashMap<>();
@@ -139,8 +153,8 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 "coffer.backup.disks.verified.age.seconds",
                 "The time since the backup on the data disks was read back; NaN if it never was",
                 () -> known.verifiedMillis() == 0 ? Double.NaN : secondsSince(known.verifiedMillis()));
-        this.looks = scheduler.start(
-                Job.every(JobKind.DISK_BACKUP, () -> copies.isEmpty() ? STANDBY_LOOKS : LOOKS, this::keepCopies)
+        this.polling = scheduler.start(
+                Job.every(JobKind.DISK_BACKUP, () -> copies.isEmpty() ? STANDBY_POLL_INTERVAL : POLL_INTERVAL, this::keepCopies)
                         .watching(Changes.Kind.DATA)
                         .awakeWhile(() -> hasWork)
                         .wokenBy(ended)
@@ -181,7 +195,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         boolean awaitsMarks = hasLog() && assignLogs(keys.get(), reachable, map);
         List<DiskCopy> outdated = outdated(reachable);
         // A copy that was still writing when the others began does not wait for their next round.
-        if (outdated.stream().anyMatch(copy -> !copy.wasAttemptedWithin(INTERVAL))) {
+        if (outdated.stream().anyMatch(copy -> !copy.wasAttemptedWithin(ROUND_INTERVAL))) {
             begin(outdated, reachable);
         }
         publish(reachable, known.marks());
@@ -206,7 +220,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    /** The backup counts as behind, so a renewal that hangs raises the usual alarm. */
+    /** Stops all copies during a renewal of the secrets. The backup counts as behind meanwhile, so a renewal that hangs raises the usual alarm. */
     private void pause(ClusterMap map) throws BackupException {
         abandonAll();
         hasWork = true;
@@ -265,6 +279,8 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     }
 
     private DiskCopy newCopy(Bound<RecoveryKeys> keys, ClusterMap map, Disk disk) {
+        verify(keys.value().generation() == generation, "a copy would be written under the key of another generation");
+        verify(!clearing.contains(disk.id()), "a copy would be written to a disk that is being cleared");
         RemoteBackupDisk files = parts.disk(map, disk, generation);
         return new DiskCopy(
                 files,
@@ -274,7 +290,10 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 !known.disks().contains(disk.id()));
     }
 
-    /** Gives the shipper its copies, with new marks if the last ones keep data that no backup needs. Returns whether newer ones are awaited. */
+    /**
+     * Tells the shipper which logs to write. It reads new marks if the former ones keep deleted data that no backup needs. Returns whether
+     * the marks were outdated, so that a further pass is needed.
+     */
     private boolean assignLogs(Bound<RecoveryKeys> keys, List<DiskCopy> reachable, ClusterMap map) {
         DiskRound.Moment last = marked;
         boolean isOutdated = true;
@@ -282,7 +301,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             isOutdated = last == null || hasPassed(last);
             if (last == null
                     || !last.coversAll(map.bucketGroups())
-                    || (isOutdated && System.nanoTime() - last.nanos() >= INTERVAL.toNanos())) {
+                    || (isOutdated && System.nanoTime() - last.nanos() >= ROUND_INTERVAL.toNanos())) {
                 marked = new DiskRound.Moment(parts.clock.millis(), System.nanoTime(), parts.jobs.readMarks());
             }
         } catch (BackupException e) {
@@ -297,7 +316,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         return isOutdated;
     }
 
-    /** The copies that need images. Without a log, they do whenever the metadata have changed. */
+    /** The copies that need new images. A backup without a log needs them after every change of the metadata. */
     private List<DiskCopy> outdated(List<DiskCopy> reachable) throws BackupException {
         Map<DiskRound.Moment, Boolean> passed = new HashMap<>();
         List<DiskCopy> outdated = new ArrayList<>();
@@ -321,7 +340,10 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         return version >= KnownVersions.RELEASE_0_6;
     }
 
-    /** Whether the metadata have changed since a backup. The release of deleted data counts too, because their space waits for the next one. */
+    /**
+     * Whether the metadata have changed since a backup. Data that were deleted after its marks count too, because only the next backup
+     * releases their space.
+     */
     private boolean hasPassed(DiskRound.Moment moment) throws BackupException {
         if (moment.hasChanges(changes)) {
             return true;
@@ -337,8 +359,12 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         return false;
     }
 
-    /** The attempt is stored first, so that the alarm does not depend on this process. */
+    /**
+     * Takes images, and starts writing them to the outdated copies. The attempt is stored first, so that the alarm is raised even if this
+     * process dies.
+     */
     private void begin(List<DiskCopy> outdated, List<DiskCopy> reachable) throws BackupException {
+        checkState(!outdated.isEmpty(), "no copy would release the images");
         long begunNanos = System.nanoTime();
         long millis = parts.clock.millis();
         outdated.forEach(copy -> copy.noteAttempt(millis));
@@ -372,7 +398,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 .flatMap(copy -> copy.written().stream())
                 .min(Comparator.comparingLong(DiskRound.Moment::nanos))
                 .filter(_ -> reachable.stream().allMatch(copy -> copy.written().isPresent()));
-        // A new writer or disk inherits the delay of its predecessor.
+        // A change of the writer or of a disk does not reset the time since which the backup has been behind.
         long inherited = known.behindSinceMillis() == 0 ? now : known.behindSinceMillis();
         long behindSince = oldest.isEmpty()
                 ? (copies.isEmpty() && known.generation() == 0 ? 0 : inherited)
@@ -427,7 +453,10 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    /** Deletes the backup from a disk, unless that has been chosen for a copy, a new copy is not verified yet, or no copy has caught up. Returns whether it has. */
+    /**
+     * Deletes the backup from a disk, and returns whether it did. It refuses if the disk is chosen for a copy, a new copy is not verified
+     * yet, or no copy is readable.
+     */
     boolean clearUnlessChosen(DiskId disk, RemoteBackupDisk files) throws IOException {
         synchronized (this) {
             if (copies.isEmpty()
@@ -436,7 +465,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                     || copies.values().stream().noneMatch(DiskCopy::isReadable)) {
                 return false;
             }
-            clearing.add(disk);
+            verify(clearing.add(disk), "disk %s is being cleared already", disk);
         }
         try {
             files.clear();
@@ -467,10 +496,10 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     @Override
     public void close() throws InterruptedException {
-        looks.close();
+        polling.close();
         try {
             if (finalPlace().isPresent()) {
-                linger();
+                handOverBeforeStop();
             }
         } finally {
             shipping.close();
@@ -482,14 +511,17 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    /** A writer names its successor, and goes on until that one has begun. The cluster map would show its absence only after seconds. */
-    private void linger() throws InterruptedException {
+    /**
+     * Names the next writer, and keeps writing until that one can have begun. The cluster map would show this server's absence only after
+     * seconds.
+     */
+    private void handOverBeforeStop() throws InterruptedException {
         boolean isBusy = Stream.of(Changes.Kind.values())
                 .anyMatch(kind -> changes.calm(kind).isZero());
         boolean handsOver = !copies.isEmpty()
-                && Thread.startVirtualThread(this::nameSuccessor).join(LINGERING);
+                && Thread.startVirtualThread(this::nameSuccessor).join(STOP_DELAY);
         if (isBusy) {
-            Thread.sleep(handsOver ? LINGERING.plus(STANDBY_LOOKS) : LINGERING);
+            Thread.sleep(handsOver ? STOP_DELAY.plus(STANDBY_POLL_INTERVAL) : STOP_DELAY);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.coffer.deploy.backup;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupListing;
 import io.coffer.common.backup.BackupOwner;
@@ -29,20 +31,34 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The copy of the metadata backup on one data disk. It is a whole repository, and has its own threads, so that no disk depends on another. Thread-safe. */
+/**
+ * The copy of the metadata backup on one data disk. It is a whole repository, and has its own threads, so that no disk depends on another.
+ * Thread-safe.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>At most one thread writes images. The segments that they replace are fixed before the images are taken, and do not change
+ *       meanwhile.
+ *   <li>The former images are deleted only after the new ones have been read back, unless the copy is damaged.
+ * </ol>
+ */
 public final class DiskCopy {
     private static final Logger LOG = LoggerFactory.getLogger(DiskCopy.class);
 
-    /** Several copies are written at once, also on a small heap. With its seal, a piece fits into two of the smallest regions of G1. */
+    /**
+     * The size of a piece. It is small, because several copies are written at once, also on a small heap. A sealed piece fits into two of
+     * G1's smallest regions.
+     */
     public static final int PIECE_BYTES = (2 << 20) - 1024;
 
-    /** A single thread spends most of its time waiting for the answers of a busy dataserver. */
+    /** The most threads for one copy. A single thread would spend most of its time waiting for a busy dataserver. */
     private static final int MAX_THREADS = 4;
 
-    /** A thread holds up to three copies of a piece, which is a quarter of this. */
+    /** The heap that is required for each thread. A thread holds up to three copies of a piece, which take a quarter of this. */
     private static final long HEAP_PER_THREAD = 12L * PIECE_BYTES;
 
-    /** The pacing of images without which the copy is behind. */
+    /** The longest time over which images are spread if the copy is behind until it has them. */
     private static final Duration URGENT_PACING = Duration.ofSeconds(5);
 
     /** A log that lags for less than this does not count as behind, so that a busy cluster stores no state for each cut. */
@@ -85,7 +101,7 @@ public final class DiskCopy {
                 () -> millis);
     }
 
-    /** The backup that is furthest, whatever its clock has said. */
+    /** The backup with the highest log positions. Its time is ignored, because a clock may have been wrong. */
     static Optional<BackupSummary> newest(BackupListing listing) {
         return listing.backups().stream()
                 .max(Comparator.comparingLong(
@@ -134,8 +150,9 @@ public final class DiskCopy {
         return nanos != null && System.nanoTime() - nanos < time.toNanos();
     }
 
-    /** Is called before the images are taken. A copy whose log goes on meanwhile is not behind. */
+    /** Must be called before the images are taken. The copy counts as behind from now on, unless its log keeps it current. */
     void noteAttempt(long millis) {
+        checkState(!isWriting(), "images are still being written to %s", disk);
         attemptNanos = System.nanoTime();
         replacedBelow = log.roll();
         if (behindSinceMillis == 0 && (damaged || !log.hasImages())) {
@@ -143,7 +160,7 @@ public final class DiskCopy {
         }
     }
 
-    /** The time for which the disk's node is away does not count against it. */
+    /** Notes that the disk's node is down. The delay and the problem are forgotten, so that the disk does not count as failing for that. */
     void noteAbsence(long millis) {
         if (absentSinceMillis == 0) {
             absentSinceMillis = millis;
@@ -179,6 +196,7 @@ public final class DiskCopy {
      * @param ended is told the number of new bytes
      */
     void start(DiskRound round, int copies, LongConsumer ended) {
+        checkState(!round.hasEnded(), "the images have been released");
         int threads = Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_PER_THREAD / copies, 1, MAX_THREADS);
         Thread started = Thread.ofPlatform().daemon().name("disk-backup").unstarted(() -> {
             long bytes = 0;
@@ -196,7 +214,7 @@ public final class DiskCopy {
         started.start();
     }
 
-    /** A damaged copy is of no use to a recovery, so it begins again. */
+    /** Writes the images, and returns the number of new bytes. A damaged copy is cleared first, because no recovery could use it. */
     private long write(DiskRound round, int threads) throws IOException {
         if (damaged) {
             written = null;
@@ -228,7 +246,7 @@ public final class DiskCopy {
         }
     }
 
-    /** An expiry reads the new pieces back before it deletes the older backup and the segments below a number. */
+    /** Reads the new pieces back, and then deletes the older backups and the log segments below a number. It does nothing during a verification. */
     private void expire(BackupRepository repository, BackupSummary made, int threads, long below) throws IOException {
         if (keeping.tryLock()) {
             try {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** One set of images that is written to several disks. They give their space back when the last copy has ended. Thread-safe. */
+/** One set of images that is written to several disks. The images are released when the last copy has ended. Thread-safe. */
 final class DiskRound {
     final MetadataImages images;
     final Moment moment;

@@ -33,13 +33,13 @@ public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker
     private static final Logger LOG = LoggerFactory.getLogger(FinalEntries.class);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-    /** The wait for further disks once one has the entries. The hosts of those may be switched off. */
+    /** How long the stop waits for further disks once one has the entries. Their hosts may be switched off already. */
     private static final Duration AFTER_FIRST = Duration.ofSeconds(1);
 
     /** The other hosts may stop first, so this many disks of the server's own host get the entries. */
     private static final int OWN_DISKS = 2;
 
-    /** The last knowledge of the backup, because the metadata do not answer any more. */
+    /** The last known keys and state of the backup. They cannot be read again, because the groups are closed. */
     record Place(Bound<RecoveryKeys> keys, DiskBackupState state, int version) {}
 
     @Override
@@ -98,7 +98,10 @@ public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker
                 .toList();
     }
 
-    /** Only the writer of the backup founds the repository of a copy. Returns whether the disk has the entries. */
+    /**
+     * Writes the entries to one disk, and returns whether that succeeded. It creates a repository only on a disk without a copy, because
+     * those of the copies belong to the backup's writer.
+     */
     private boolean write(Place place, ClusterMap map, Disk disk, long millis) {
         RemoteBackupDisk files = parts.disk(map, disk, place.keys.value().generation());
         try {

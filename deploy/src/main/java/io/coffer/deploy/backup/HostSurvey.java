@@ -36,11 +36,11 @@ import java.util.stream.Collectors;
 
 /** Asks the nodes for the settings of their hosts, and stores them as {@link HostConfigurations}. Used by one thread. */
 public final class HostSurvey {
-    /** The keys that belong to one installation, and the rescue key, which must not outlast its emergency. */
+    /** The settings that are not stored: those that identify one installation, and the rescue key, which must not outlast its emergency. */
     private static final Pattern NOT_KEPT = Pattern.compile(
             "(node|founding|rpc|raft|chunks|metaserver|dataserver|gateway|recovery)\\..*|roles|initialize|disks|advertise|locks\\.rescue-key");
 
-    /** Settings change only with a restart, which changes the map. This limits the questions while the map keeps changing. */
+    /** The least time between two surveys. Each change of the cluster map calls for one, because it may be a restart with new settings. */
     private static final Duration PAUSE = Duration.ofSeconds(20);
 
     private final DiskBackups values;
@@ -52,7 +52,7 @@ public final class HostSurvey {
 
     /**
      * @param settings asks all gateways, metaservers and dataservers, and returns the answers that have come
-     * @param clusterKey its versions are encryption keys that a recovery need not ask for
+     * @param clusterKey its versions are the built-in encryption keys, which a recovery need not ask the operator for
      */
     public HostSurvey(
             DiskBackups values,
@@ -99,13 +99,16 @@ public final class HostSurvey {
         return all;
     }
 
-    /** A recovery takes the gateways off the map, and their hosts can return for as long as it has a line. */
+    /**
+     * Whether hosts may still return after a recovery. That has removed the gateways from the cluster map, so their settings are kept while
+     * its join line is valid.
+     */
     private boolean awaitsHosts() throws BackupException {
         return values.ask(GroupId.SYSTEM, new ClusterQuery.ListTokens()).tokens().stream()
                 .anyMatch(token -> token.id().equals(Invitation.RECOVERY_ID));
     }
 
-    /** The roles of one process share their keys. Only the admin address differs between them. */
+    /** The settings that the operator has given a host. The roles of one process share all of them except the admin address. */
     private static SortedMap<String, Optional<String>> given(Host host, Map<NodeId, NodeSettings> answers) {
         SortedMap<String, Optional<String>> given = new TreeMap<>();
         for (Node node : host.nodes()) {

@@ -14,7 +14,7 @@ import java.util.function.LongConsumer;
 /**
  * Adds the images of the groups to a backup. Little of a large state changes between two backups, and the files of the last one are not read again.
  *
- * @param longest a copy that would take longer at the usual pace is faster
+ * @param longest the time limit. A copy that would exceed it at the usual pace runs faster
  */
 record ImageCopy(int threads, Duration longest) {
     static final ImageCopy GENTLE = new ImageCopy(BackupPace.threads(), Duration.ofHours(1));

@@ -27,7 +27,7 @@ final class ImageDownload {
     private final FileSystem images;
     private final RestoreProgress progress;
 
-    /** By their paths among the images. */
+    /** The files that still have to be copied, by their paths among the images. */
     private final Map<String, BackupEntry> missing = new ConcurrentHashMap<>();
 
     private final Set<String> directories = new TreeSet<>();
@@ -71,7 +71,7 @@ final class ImageDownload {
         return missing.values().stream().mapToLong(BackupEntry::length).sum();
     }
 
-    /** The earlier attempt may have ended before its sync. */
+    /** Syncs a file and returns its SHA-256. The attempt that wrote it may have ended before its own sync. */
     private String syncedDigest(String path) throws IOException {
         try (StorageFile file = images.open(path, OpenMode.READ_WRITE)) {
             file.sync();

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Cuts the logs of the groups while they change, and offers each cut to the copies on the data disks. Thread-safe. */
 final class LogShipper {
-    /** With its write, a cut is on the disks within a second. A hard disk spends about a hundredth of its time on those seeks. */
+    /**
+     * The time between two cuts. With the time for the write, a change is on the disks within a second. A hard disk spends about 1 % of its
+     * time on these writes.
+     */
     static final Duration INTERVAL = Duration.ofMillis(750);
 
     private final LogCuts cuts;
@@ -93,7 +96,8 @@ final class LogShipper {
             last = null;
             try {
                 LogCut cut = cuts.take(new LogSource.Progress(earliestEnd(work.reachable), earliestEnd(work.all)));
-                // The key is looked at after the cut, so it shows whether any of its entries belong to a renewal.
+                // The key is checked after the cut, so that no entry from after a renewal is written under the former
+                // recovery key.
                 if (work.keys.isPaused()) {
                     return;
                 }

@@ -160,7 +160,7 @@ public final class RestoreSource implements Closeable {
         }
     }
 
-    /** Has the progress shown in a line that replaces itself. */
+    /** Shows the progress in a line that is overwritten with each update. */
     public void showProgress(Consumer<String> line) {
         display = line;
     }
@@ -174,7 +174,7 @@ public final class RestoreSource implements Closeable {
                 "lostVersions", lost.get()));
     }
 
-    /** Says a line to the operator, from any thread. */
+    /** Prints a line for the operator. Any thread may call it. */
     public synchronized void tell(String line) {
         out.accept(line);
     }
@@ -299,7 +299,7 @@ public final class RestoreSource implements Closeable {
         }
     }
 
-    /** A key stays on its line, and is no command to a terminal. */
+    /** Escapes control characters, so that an object's key cannot break its line or send commands to a terminal. */
     private static String printable(String key) {
         StringBuilder text = new StringBuilder();
         key.codePoints()

@@ -6,7 +6,7 @@ import io.coffer.gateway.core.outbound.Trust;
 import java.net.URI;
 
 /**
- * Where in the world of S3 backups are, and who may go there.
+ * The bucket and prefix of a backup location, with the endpoint and the credentials that reach it.
  *
  * @param endpoint such as {@code https://s3.example.com}; the bucket follows in the path
  * @param sessionToken the token of temporary keys; empty for permanent ones
@@ -42,7 +42,7 @@ public record S3Location(
     }
 
     S3Location withSessionToken(String token) throws BackupException {
-        // The HTTP client would quote it in its refusal.
+        // The token is checked here, because the HTTP client's error message would reveal it.
         if (!token.chars().allMatch(c -> c > ' ' && c < 0x7f)) {
             throw new BackupException("the session token has spaces or other characters that no token has");
         }
@@ -63,7 +63,7 @@ public record S3Location(
         return place.startsWith(SCHEME);
     }
 
-    /** For people. */
+    /** The location as messages show it, without credentials. */
     @Override
     public String toString() {
         return SCHEME + bucket + (prefix.isEmpty() ? "" : '/' + prefix) + " at " + endpoint;

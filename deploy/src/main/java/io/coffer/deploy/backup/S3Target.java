@@ -36,17 +36,20 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** Backups under a prefix of a bucket. The endpoint must list what was put, and not what was deleted, at once. Thread-safe. */
+/** Backups under a prefix of a bucket. The endpoint's listings must show each write and deletion at once. Thread-safe. */
 public final class S3Target implements BackupTarget {
     /** The timeout of a request with its whole answer. It lets the longest content pass at 1 Mbit/s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(150);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(125);
 
-    /** With pauses that double, half a minute passes: the restart of a server, or a leader's election. */
+    /** The attempts for one request. The pauses double and add up to half a minute, which outlasts the restart of a server or an election. */
     private static final int ATTEMPTS = 8;
 
-    /** Where nothing was ever answered, the address may be wrong, and somebody waits for the message. */
+    /**
+     * The attempts while the endpoint has never answered. They are fewer, because the address may be wrong and an operator is waiting for
+     * the error.
+     */
     private static final int FIRST_ATTEMPTS = 3;
 
     private static final Set<Integer> PASSING = Set.of(408, 429, 500, 502, 503, 504);
@@ -55,7 +58,7 @@ public final class S3Target implements BackupTarget {
     private static final Set<String> PASSING_CODES =
             Set.of("BadDigest", "IncompleteBody", "RequestTimeout", "XAmzContentSHA256Mismatch");
 
-    /** No endpoint lists more at a time. */
+    /** The keys in one page of a listing, which is the most that S3 returns. */
     private static final int PAGE = 1000;
 
     private static final int FULL = 507;
@@ -160,8 +163,8 @@ public final class S3Target implements BackupTarget {
     }
 
     /**
-     * Repeats a call where that may help; each does the same when it is done twice. It runs on a virtual thread, because only there does an
-     * interrupt end a blocked read or write.
+     * Makes an idempotent call, and repeats it after a transient failure. It runs on a virtual thread, because only there does an interrupt
+     * end a blocked read or write.
      */
     private <T> T call(String name, Callable<T> call) throws IOException {
         try {
@@ -187,7 +190,7 @@ public final class S3Target implements BackupTarget {
                 } finally {
                     task.cancel(true);
                 }
-                // Twice as long each time, and never as long as others who failed at the same time.
+                // Exponential backoff, with jitter so that calls that failed together do not retry together.
                 long longest = firstPause.toMillis() << attempt;
                 Thread.sleep(longest / 2 + ThreadLocalRandom.current().nextLong(longest / 2 + 1));
             }

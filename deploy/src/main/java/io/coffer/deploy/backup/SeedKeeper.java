@@ -42,10 +42,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives every data disk the current {@link Seed}, destroys the backups that a disk no longer needs, and clears the drained disks. It works beside the writer. Used by one thread. */
+/**
+ * Gives every data disk the current {@link Seed}, destroys the backups that a disk no longer needs, and clears the drained disks. It works
+ * only in the metaserver that writes the backup. Used by one thread.
+ *
+ * <p>Invariant: no backup is destroyed before the current generation has been verified, and no disk is recorded as cleared before its files
+ * are gone.
+ */
 public final class SeedKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SeedKeeper.class);
-    private static final Duration LOOKS = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
     private static final Duration CHECKED_EVERY = Duration.ofDays(1);
     private static final int DISKS_AT_ONCE = 16;
 
@@ -70,13 +76,13 @@ public final class SeedKeeper {
     }
 
     public Job job() {
-        return Job.every(JobKind.DISK_BACKUP_SEEDS, LOOKS, this::look)
+        return Job.every(JobKind.DISK_BACKUP_SEEDS, POLL_INTERVAL, this::updateDisks)
                 .watching(Changes.Kind.SETTINGS)
                 .awakeWhile(() -> hasWork)
                 .abandonedAfter(Duration.ZERO);
     }
 
-    private void look() throws BackupException {
+    private void updateDisks() throws BackupException {
         hasWork = false;
         ClusterMap map = parts.map().get();
         Optional<Bound<RecoveryKeys>> stored = parts.values().boundKeys();
@@ -98,7 +104,8 @@ public final class SeedKeeper {
         }
         RecoveryKeys keys = stored.get().value();
         ByteBuffer authority = parts.values().value(ValueNames.AUTHORITY);
-        // The key is taken after the authority, so a renewal that has replaced that one pauses the seeds.
+        // The cluster key is read after the authority, so that a renewed authority is never written under the former
+        // recovery key.
         Optional<ClusterKey> clusterKey = stored.get().clusterKey();
         if (clusterKey.isEmpty()) {
             hasWork = true;
@@ -126,7 +133,7 @@ public final class SeedKeeper {
             hasWork = true;
             return;
         }
-        // The writer's changes of its state wake no job.
+        // A change of the backup's state does not wake this job, so it stays awake while it waits for one.
         hasWork |= state.disks().stream().anyMatch(map::isDraining) || !proven && state.generation() != 0;
         visits.keySet().removeIf(disk -> !map.disks().containsKey(disk) || leaving.contains(disk));
         Function<Disk, Wanted> wanted = disk -> new Wanted(
@@ -205,7 +212,7 @@ public final class SeedKeeper {
         return files.generations().stream().filter(other -> other < generation).toList();
     }
 
-    /** Returns the former seed if it is equal, so that each disk's visit is compared by identity. */
+    /** Returns the former instance if the seed has not changed, which makes the comparison for each disk cheap. */
     private Seed unlessEqual(Seed next) {
         if (last == null || !last.equals(next)) {
             last = next;

@@ -1,5 +1,7 @@
 package io.coffer.metaserver.cut;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.time.Duration;
 
 /**
@@ -13,7 +15,7 @@ final class ClockOffset {
     /** Two clocks drift apart by less than one part in this many. */
     private static final long DRIFT_PART = 10_000;
 
-    /** One of so many questions is almost certainly a fast one. */
+    /** The number of measurements in a row that make the offset precise. One of so many is almost certainly a fast one. */
     private static final int CONFIRMATIONS = 8;
 
     /** The drift has used up the tolerance after this time without an answer. */
@@ -27,6 +29,7 @@ final class ClockOffset {
 
     /** The latest time that the other clock can have shown at a moment of this one. It needs an earlier {@link #note}. */
     synchronized long latestAt(long nanos) {
+        checkState(isKnown, "the other clock has not been measured");
         return nanos + boundAt(nanos);
     }
 

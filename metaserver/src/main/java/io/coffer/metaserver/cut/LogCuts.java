@@ -1,5 +1,7 @@
 package io.coffer.metaserver.cut;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.backup.log.LogCut;
 import io.coffer.common.backup.log.LogPositions;
 import io.coffer.common.backup.log.LogRun;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>It has every command that was acknowledged before the moment, because the translation errs only towards later.
- *   <li>With a command, it has every command that was acknowledged before that one was sent. The translation errs by the way of one fast message
+ *   <li>With a command, it has every command that was acknowledged before that one was sent. The translation errs by the travel time of one fast message
  *       to the leader, and a dependent command needs a message from the other leader and a commit. So a rename between two groups never has
  *       its deletion without its copy.
  *   <li>Whatever the clocks do, the system group is no earlier than any other, and the cut has exactly the groups of its cluster map. So it
@@ -105,6 +107,7 @@ public final class LogCuts {
             long system = later.positions().get(GroupId.SYSTEM);
             boolean hasMoved = !Objects.equals(round.positions.put(GroupId.SYSTEM, system), system);
             if ((round.isSharp && !hasMoved) || attempt == ATTEMPTS) {
+                verify(round.positions.keySet().equals(later.listed()), "the cut differs from its cluster map");
                 leaders = Set.copyOf(round.leaders.values());
                 return new LogCut(millis, later.version(), LogPositions.of(round.positions));
             }
@@ -150,7 +153,8 @@ public final class LogCuts {
             }
             long until = offset.latestAt(moment);
             LogSource.Ends ends = askAndTime(source, offset, OptionalLong.of(until), progress);
-            // A question about too early a moment would miss acknowledged commands.
+            // The answer is dropped if the offset has grown meanwhile. The moment was then too early, and could miss
+            // acknowledged commands.
             boolean wasEarly = offset.latestAt(moment) - until > ClockOffset.TOLERANCE.toNanos();
             return new Answer(server, wasEarly ? null : ends, offset.isSharpAt(ticker.nanos()));
         } catch (IOException | RuntimeException e) {

@@ -64,7 +64,10 @@ public record DiskBackupState(
                 .toList();
     }
 
-    /** The writer stays for as long as it is up, because another one's files differ and are copied in full. */
+    /**
+     * The metaserver that is to write the backup. It stays the same while it is up, because the files of another one differ and would all
+     * be copied again.
+     */
     public Optional<NodeId> writerOn(ClusterMap map) {
         return map.nodes().values().stream()
                 .filter(node -> node.role() == Node.Role.METASERVER && node.state() == Node.State.UP)

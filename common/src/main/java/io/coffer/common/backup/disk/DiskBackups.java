@@ -55,7 +55,7 @@ public final class DiskBackups {
         return keys.read().map(Bound::value);
     }
 
-    /** The same for a writer of the backup. */
+    /** The keys with the version of the cluster key that has sealed them, as a writer of the backup needs them. */
     public Optional<Bound<RecoveryKeys>> boundKeys() throws BackupException {
         return keys.read();
     }
@@ -145,7 +145,11 @@ public final class DiskBackups {
 
     private Optional<RecoveryKeys> changeKeys(UnaryOperator<Optional<RecoveryKeys>> rule) throws BackupException {
         try {
-            return keys.update(rule);
+            return keys.update(before -> {
+                Optional<RecoveryKeys> after = rule.apply(before);
+                before.ifPresent(former -> after.ifPresent(former::verifySuccessor));
+                return after;
+            });
         } catch (RefusedException e) {
             throw calls.failure(e);
         }

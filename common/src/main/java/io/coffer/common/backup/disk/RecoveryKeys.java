@@ -1,5 +1,7 @@
 package io.coffer.common.backup.disk;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.backup.BackupException;
@@ -13,6 +15,8 @@ import java.util.Optional;
 
 /**
  * The recovery key of a cluster, and the rules by which it changes. It is a sealed named value, and the cluster writes the backup once it exists.
+ *
+ * <p>Invariant: the generation never falls, and another key always has a higher one. So the files of one generation are all under one key.
  *
  * @param generation names the backup's directory on the disks. A disk obeys no writer of an earlier one
  * @param shown whether an operator has been given the key
@@ -42,7 +46,7 @@ public record RecoveryKeys(
         return new RecoveryKeys(after(former, nowMillis), key, shown, false, Optional.empty(), 0);
     }
 
-    /** Generations follow the clock, so that a restore of an old backup also passes the later ones. */
+    /** The next generation. It follows the clock, so that the restore of an old backup also gets a higher one than all that were made since. */
     private static long after(long generation, long nowMillis) {
         return Math.max(generation + 1, nowMillis);
     }
@@ -57,13 +61,23 @@ public record RecoveryKeys(
         return next.orElse(key);
     }
 
-    /** Empty unless it is the newest key. A replacement is never withdrawn, because the operator may have kept only that one. */
+    /**
+     * The value after an operator has confirmed a key; empty unless that is the newest key. A replacement is never withdrawn, because the
+     * operator may have kept only that one.
+     */
     Optional<RecoveryKeys> confirming(RecoveryKey stored, long nowMillis) {
         if (next.isEmpty() && stored.equals(key)) {
             return Optional.of(new RecoveryKeys(generation, key, true, true, Optional.empty(), keepEarlierUntilMillis));
         }
         return next.filter(stored::equals)
                 .map(_ -> new RecoveryKeys(after(generation, nowMillis), stored, true, true, Optional.empty(), 0));
+    }
+
+    /** Checks the invariant for a value that is about to replace this one. */
+    void verifySuccessor(RecoveryKeys successor) {
+        verify(
+                successor.generation > generation || (successor.generation == generation && successor.key.equals(key)),
+                "the recovery key must change only with a higher generation");
     }
 
     /** The value for restored metadata. The key may have been replaced since their backup, so it must be confirmed again. */

@@ -1,5 +1,7 @@
 package io.coffer.common.backup.disk;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.address.SharedAddresses;
@@ -86,7 +88,14 @@ public record Seed(
                 : SharedAddresses.NONE;
     }
 
+    /** The result is opened once as a test, because it replaces a seed that works, and is next read in an emergency. */
     public byte[] seal(RecoveryKey key) {
+        byte[] sealed = encrypt(key);
+        verify(open(sealed, key).isPresent(), "a new seed cannot be opened");
+        return sealed;
+    }
+
+    private byte[] encrypt(RecoveryKey key) {
         return ByteString.copyFrom(key.seedSealer()
                         .seal(
                                 NAME,

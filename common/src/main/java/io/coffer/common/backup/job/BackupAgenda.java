@@ -1,5 +1,7 @@
 package io.coffer.common.backup.job;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.Bound;
@@ -20,6 +22,8 @@ import java.util.stream.Stream;
 /**
  * The last job and the schedule of a cluster: a named value of the system group, sealed because orders hold secrets. Its methods are the rules by
  * which it changes. See docs/internals/formats/backup-jobs.md.
+ *
+ * <p>Invariant: at most one job is waiting or running.
  *
  * @param stopped whether a renewal of the secrets has ended the backups, and none has taken their place
  * @param retired the {@linkplain BackupOrder#keyDigest digests} of the passphrases that were stored before a renewal
@@ -97,6 +101,7 @@ public record BackupAgenda(
     }
 
     BackupAgenda begin(BackupOrder order, boolean scheduled, NodeId writer, long nowMillis) {
+        checkState(active().isEmpty(), "another backup is under way");
         long number = job.map(BackupJob::number).orElse(0L) + 1;
         // An order that turns out to be mistyped must not end the alarm of a real failure.
         BackupJob.Progress waiting = job.filter(

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param number counts the attempts
  * @param scheduled whether the schedule began it, rather than an operator. An extra backup with the schedule's order gets this mark if it fails
  * @param node the metaserver that writes it
- * @param reportedMillis when that metaserver last said how far it is
+ * @param reportedMillis when that metaserver last reported its progress
  */
 public record BackupJob(
         long number,
@@ -33,7 +33,7 @@ public record BackupJob(
     }
 
     /**
-     * How far a job is.
+     * The progress of a job.
      *
      * @param bytes how much of {@code totalBytes} is in the backup location
      * @param newBytes how much of it the location didn't have before

@@ -67,7 +67,7 @@ public final class BackupJobs {
         return boundAgenda().map(Bound::value).orElse(BackupAgenda.EMPTY);
     }
 
-    /** The same for a writer of backups; empty before the first order. */
+    /** The agenda with the version of the cluster key that has sealed it, as a writer of backups needs it. Empty before the first order. */
     public Optional<Bound<BackupAgenda>> boundAgenda() throws BackupException {
         return agenda.read().map(bound -> bound.with(bound.value().at(clock.millis())));
     }
@@ -110,12 +110,12 @@ public final class BackupJobs {
                 .map(schedule -> before.begin(schedule.order(), true, writer, clock.millis())));
     }
 
-    /** Says how far a job is. Returns false if it has ended already, or was given up for its silence. */
+    /** Stores the progress of a job. Returns false if the job has ended already, or has timed out. */
     public boolean report(long job, BackupJob.Progress progress) throws BackupException {
         return report(job, progress, false);
     }
 
-    /** @param ofSchedule whether the job has the order of the schedule, whose failure its own then is */
+    /** @param ofSchedule whether the job has the order of the schedule, so that its failure counts as one of the schedule */
     public boolean report(long job, BackupJob.Progress progress, boolean ofSchedule) throws BackupException {
         boolean failsSchedule = ofSchedule && progress.state() == BackupJob.State.FAILED;
         return change(before -> before.active()
@@ -213,7 +213,7 @@ public final class BackupJobs {
         }
     }
 
-    /** Waits for a group that is paused for a split. */
+    /** Asks a group, and waits if it is paused for a split. */
     private <R extends Reply> R ask(GroupId group, Query<R> query) throws BackupException {
         try {
             for (Duration waited = Duration.ZERO; ; waited = waited.plus(SPLIT_PAUSE)) {

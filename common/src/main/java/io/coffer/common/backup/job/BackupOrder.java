@@ -32,7 +32,7 @@ public record BackupOrder(
         return new BackupOrder(location, "", takeOver, endpoint, region, "", "", node, "", "");
     }
 
-    /** The same for all files with one passphrase; empty without a usable one. */
+    /** A digest that is equal for all key files with the same passphrase; empty without a usable passphrase. */
     Optional<String> keyDigest() {
         try {
             return Optional.of(BackupKey.ofFile(Base64.getDecoder().decode(key)).digest());

@@ -32,7 +32,7 @@ public record BackupSchedule(BackupOrder order, Duration every, ExpiryRule keep,
         return every;
     }
 
-    /** A next backup that is too far away was planned by a clock that was ahead, and is not waited for. */
+    /** Whether the next backup should begin. One that is more than two intervals away is due too, because a clock that was ahead has planned it. */
     boolean isDue(long nowMillis) {
         return nextMillis <= nowMillis || nextMillis - nowMillis > 2 * every.toMillis();
     }

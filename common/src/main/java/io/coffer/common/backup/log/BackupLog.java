@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The segments in one backup location. See docs/internals/formats/disk-backup.md. Thread-safe. */
 public record BackupLog(BackupTarget target, RepositoryKey key) {
-    /** The directory of the log, whose ends are cuts of the whole cluster. */
+    /** The directory of the log. Each {@link LogEnd} in it is a cut of the whole cluster. */
     public static final String LOG = "log";
 
     /** The directory of the entries that metaservers have added when they stopped. */

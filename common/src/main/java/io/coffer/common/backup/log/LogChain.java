@@ -1,5 +1,7 @@
 package io.coffer.common.backup.log;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.DamagedException;
@@ -22,6 +24,8 @@ import org.slf4j.LoggerFactory;
  * The entries that lead from the images of a backup to the latest state that the cluster really had and that its log reaches without a gap.
  *
  * <p>That state is a cut, or the union of the {@link Stops} after it. Immutable.
+ *
+ * <p>Invariant: the end is never before the images, and the segments have every entry between the two.
  */
 public final class LogChain {
     private static final Logger LOG = LoggerFactory.getLogger(LogChain.class);
@@ -32,7 +36,7 @@ public final class LogChain {
     private final boolean leavesStopsOut;
 
     private record Segment(BackupLog log, String name) {
-        /** Each stop is on several disks, so one that cannot be read is passed over. */
+        /** Reads the segment. An unreadable stop is skipped, because each stop is written to several disks. */
         void read(LogRun.Sink runs, Consumer<LogEnd> ends) throws IOException {
             try {
                 log.read(
@@ -110,14 +114,16 @@ public final class LogChain {
                         stops.note(run);
                     },
                     stops::note);
-            // The hosts may have started and stopped again, so the stops so far can be complete although all of them
-            // are not.
+            // The hosts may have started and stopped several times. So an earlier set of stops can be complete although
+            // the last one is not.
             Optional<LogCut> complete = stops.unionIfComplete().filter(union -> reach.has(union.positions()));
             if (complete.isPresent()) {
                 end = complete.get();
                 used = segments.size();
             }
         }
+        verify(!end.positions().isBehind(positionsOf(images)), "the chain ends before its images");
+        verify(reach.has(end.positions()), "the chain has a gap before its end");
         return new LogChain(images, end, segments.subList(0, used), stops.haveCommandsAfter(end.positions()));
     }
 

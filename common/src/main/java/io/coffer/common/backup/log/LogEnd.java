@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Closes the runs that were written before it.
+ * A record that states the positions which the runs before it have reached.
  *
  * @param cut in the log, that of the whole cluster. In a stop, the positions of one metaserver
  * @param origin in the log, the {@linkplain LogPositions#sum sum} of the positions from which it has no gap

@@ -1,5 +1,7 @@
 package io.coffer.common.backup.log;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.coffer.common.backup.RepositoryKey;
 import io.coffer.proto.backup.LogMessages.LogRecord;
 import java.io.IOException;
@@ -7,7 +9,12 @@ import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Appends sealed records to new segments. It must not be used again after a failure. Used by one thread at a time. */
+/**
+ * Appends sealed records to new segments. Used by one thread at a time.
+ *
+ * <p>Invariant: nothing is appended after a failed write. That write may have left a partial record, and a reader stops there, so it would
+ * never find the later ones.
+ */
 public final class LogWriter implements LogRun.Sink {
     /** A segment ends with the record that reaches this length. */
     public static final int SEGMENT_BYTES = 32 << 20;
@@ -20,6 +27,7 @@ public final class LogWriter implements LogRun.Sink {
     private @Nullable String segment;
     private long offset;
     private long writtenBytes;
+    private boolean hasFailed;
 
     /** Stores the bytes of segments. */
     @FunctionalInterface
@@ -54,6 +62,7 @@ public final class LogWriter implements LogRun.Sink {
     }
 
     private void write() throws IOException {
+        checkState(!hasFailed, "an earlier write to this segment has failed");
         if (segment == null) {
             segment = names.get();
             offset = 0;
@@ -65,7 +74,9 @@ public final class LogWriter implements LogRun.Sink {
                 .put(sealed)
                 .array();
         boolean isFull = offset + record.length >= SEGMENT_BYTES;
+        hasFailed = true;
         target.append(segment, offset, record, isFull || pending.hasEnd());
+        hasFailed = false;
         offset += record.length;
         writtenBytes += record.length;
         pending.clear();

@@ -187,4 +187,18 @@ final class LogChainTest {
         assertThat(disk.log.segments(BackupLog.STOPS)).hasSize(1);
         assertThat(chain().end().positions()).isEqualTo(at(3, 4));
     }
+
+    @Test
+    void nothingIsAppendedBehindAFailedWrite() {
+        LogWriter writer = new LogWriter(
+                (_, _, _, _) -> {
+                    throw new IOException("the disk is full");
+                },
+                disk.log.key(),
+                () -> "log/0000000000000000-00000000");
+        assertThatThrownBy(() -> cut(writer, IMAGES, at(3, 3))).hasMessage("the disk is full");
+
+        assertThatThrownBy(() -> cut(writer, at(3, 3), at(4, 4)))
+                .hasMessage("an earlier write to this segment has failed");
+    }
 }
