@@ -1,5 +1,8 @@
 package io.coffer.dataserver.rpc;
 
+import static com.google.common.base.Preconditions.checkState;
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.HeldBuffer;
 import io.coffer.common.chunk.wire.Lane;
@@ -7,7 +10,11 @@ import io.coffer.dataserver.chunk.LocalChunkWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Moves the bytes of one write from its lane to its disk. Used by one thread of that disk at a time. */
+/**
+ * Moves the bytes of one write from its lane to its disk. Used by one thread of that disk at a time.
+ *
+ * <p>Invariant: it never reads beyond the end of its chunk, because further bytes on the lane belong to the next request.
+ */
 final class LaneIntake {
     /** A thread is woken only for so many bytes, or for the last ones. */
     private static final int WAKE_BYTES = 512 << 10;
@@ -44,11 +51,15 @@ final class LaneIntake {
     }
 
     private void read(ByteBuffer empty) throws IOException {
+        verify(
+                empty.position() == 0 && empty.limit() <= length - received,
+                "a read from the lane would pass the end of its chunk");
         lane.read(empty);
         received += empty.position();
     }
 
     void whenMoreArrives(Runnable task) {
+        checkState(!isComplete(), "the chunk has all its bytes");
         var _ = lane.readable((int) Math.min(WAKE_BYTES, length - received)).thenRun(task);
     }
 

@@ -1,5 +1,7 @@
 package io.coffer.dataserver.rpc;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.checksum.BlockChecksums;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkException;
@@ -17,6 +19,14 @@ import java.util.concurrent.RejectedExecutionException;
 /**
  * Serves one read on a lane. A thread of the disk reads each piece, verifies it and writes it to the socket. While the lane is full, the stream holds
  * the rest of one piece and no thread.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>The lane gets the blocks of the range in order, each once. It has no frames, so a gap would shift all later bytes.
+ *   <li>The answer with the checksums is sent before the first byte, so a refusal leaves the lane empty.
+ *   <li>The stream is in the disk's queue, on one of its threads, or waiting for the lane, and never in two of these places.
+ * </ol>
  */
 final class RunStream extends ServerStream implements DiskQueue.Task {
     private static final int BLOCK = BlockChecksums.BLOCK_SIZE;
@@ -74,25 +84,28 @@ final class RunStream extends ServerStream implements DiskQueue.Task {
     }
 
     private void send() throws IOException {
-        boolean hasRead = position == start;
-        if (hasRead) {
+        // Each turn on a disk thread reads at least one piece before it gives way to other requests.
+        boolean isFirstTurn = position == start;
+        boolean mayGiveWay = isFirstTurn;
+        if (isFirstTurn) {
             begin();
         } else if (!piece.isHeld()) {
             piece.get().limit(0);
         }
         while (lane.write(piece.get())) {
+            verify(!piece.get().hasRemaining(), "the lane has left a part of a piece behind");
             if (position == end) {
                 done("read", request.getLength(), chunk);
                 end();
                 return;
             }
-            if (hasRead && queue.isCrowded()) {
+            if (mayGiveWay && queue.isCrowded()) {
                 piece.close();
                 enqueue();
                 return;
             }
             readPiece();
-            hasRead = true;
+            mayGiveWay = true;
         }
         if (!piece.get().hasRemaining()) {
             piece.close(); // The lane holds the encrypted rest.
@@ -121,10 +134,12 @@ final class RunStream extends ServerStream implements DiskQueue.Task {
 
     /** Returns the checksums of the whole chunk. */
     private int[] readPiece() throws ChunkException {
+        verify(position < end && position % BLOCK == 0, "a piece at %s is no block before %s", position, end);
         int bytes = (int) Math.min(FrameType.MAX_BODY_BYTES, end - position);
         ReadHint hint = new ReadHint((int) (end - position - bytes) + request.getAhead(), request.getRepair());
         ByteBuffer target = piece.get().clear().limit(bytes);
         int[] checksums = connection.service().store().read(chunk, position, target, queue.fair(hint), null);
+        verify(target.position() == bytes, "the disk has returned %s of %s bytes", target.position(), bytes);
         target.flip();
         position += bytes;
         return Objects.requireNonNull(checksums);

@@ -1,5 +1,7 @@
 package io.coffer.dataserver.rpc;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.chunk.wire.Lane;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metric.MetricSet;
@@ -11,7 +13,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The lanes of all callers. Each belongs to one shared connection, serves only its requests, and ends with it. Thread-safe. */
+/**
+ * The lanes of all callers. Thread-safe.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>Each lane belongs to one shared connection of the same caller, serves only the requests of that connection, and ends with it.
+ *   <li>There are at most {@code max} lanes, and no number is given out twice, so a late request cannot reach another caller's lane.
+ * </ol>
+ */
 final class ServerLanes {
     private final int max;
     private final LongAdder opened;
@@ -59,8 +70,9 @@ final class ServerLanes {
         if (lanes.size() >= max) {
             throw new IOException("the node has its limit of " + max + " lanes");
         }
-        Lane lane = opener.open();
         long number = ++lastNumber;
+        verify(!lanes.containsKey(number) && !callers.containsKey(number), "the number %s is in use", number);
+        Lane lane = opener.open();
         lanes.put(number, new Owned(lane, owner, plain));
         opened.increment();
         var _ = lane.closed().thenRun(() -> forget(number));

@@ -1,5 +1,7 @@
 package io.coffer.dataserver.rpc;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
@@ -21,6 +23,14 @@ import org.jspecify.annotations.Nullable;
  * Serves one write. Steps arrive on the event loop, which performs those that need only memory. The others run in order on one disk
  * thread at a time, and an idle stream holds no thread. The bytes come in frames, or that thread takes them from a lane.
  * A write in frames is opened when it has its {@link WriteWindow}, for which it waits in the disk's queue.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>Only the thread that performs a step uses the writer, or the holder of the lock while no step is scheduled.
+ *   <li>A chunk is committed only after its last byte has left the lane, and is acknowledged only once it is durable.
+ *   <li>The stream ends once, and then releases its writer, its memory and every queued buffer.
+ * </ol>
  */
 final class WriteStream extends ServerStream implements DiskQueue.Task {
     private static final int CREDITS_PER_WINDOW = 4;
@@ -32,7 +42,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     private final DiskQueue queue;
     private final @Nullable LaneIntake intake;
 
-    /** The event loop's. */
+    /** The bytes that frames have announced. Used by the event loop. */
     private long received;
 
     /** The bytes received as of the last {@link #checkPace}, or negative before the first. Used by the event loop. */
@@ -47,7 +57,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     /** Whether it is in the disk's queue, or on one of its threads. */
     private boolean scheduled;
 
-    /** Whether a thread is at a step. */
+    /** Whether a thread is performing a step. */
     private boolean performing;
 
     private boolean over;
@@ -188,7 +198,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         enqueue(new Step.Commit(commit, System.nanoTime()));
     }
 
-    /** While a thread is at a step, it ends behind that; else at once, without waiting for the disk. */
+    /** Ends the write after the step that a thread is performing, or else at once, without waiting for the disk. */
     @Override
     void cancel() {
         drop();
@@ -346,6 +356,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     }
 
     private LocalChunkWriter writer() throws ChunkException {
+        checkState(performing || (Thread.holdsLock(this) && !scheduled), "the writer is used outside a step");
         LocalChunkWriter open = writer;
         if (open == null) {
             throw new ChunkException(ChunkError.UNAVAILABLE, "the chunk isn't open");
@@ -372,6 +383,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     }
 
     private void commitNow(ChunkMessages.Commit commit) throws ChunkException {
+        checkState(intake == null || intake.isComplete(), "the commit has overtaken the bytes on the lane");
         int[] checksums = new int[commit.getChecksumsCount()];
         for (int i = 0; i < checksums.length; i++) {
             checksums[i] = commit.getChecksums(i);
@@ -392,7 +404,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         });
     }
 
-    /** Gives back everything; what arrives later is dropped. */
+    /** Releases the writer and the memory. Steps that arrive later are dropped. */
     private void end() {
         ArrayDeque<Step> dropped;
         synchronized (this) {

@@ -1,5 +1,7 @@
 package io.coffer.common.chunk.remote;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
@@ -21,6 +23,7 @@ abstract class ClientStream {
 
     /** Set once, by the connection, before anything is sent. */
     final void id(int number) {
+        checkState(id == 0, "the stream is open already");
         id = number;
     }
 

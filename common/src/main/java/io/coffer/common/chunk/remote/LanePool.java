@@ -1,5 +1,7 @@
 package io.coffer.common.chunk.remote;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.chunk.wire.Lane;
 import io.coffer.common.chunk.wire.SocketLane;
 import java.io.IOException;
@@ -15,6 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The lanes of one shared connection, which end with it. Nobody waits for a lane: a request that finds none uses the bulk connection, and a further
  * lane is opened for the next one. Thread-safe.
+ *
+ * <p>Invariant: an open lane is either idle, and listed once, or leased to one request. Two requests on one lane would mix their bytes.
  */
 final class LanePool {
     private static final Logger LOG = LoggerFactory.getLogger(LanePool.class);
@@ -106,6 +110,8 @@ final class LanePool {
 
     synchronized void giveBack(long number, Lane lane) {
         if (!lane.closed().isDone()) {
+            verify(all.contains(lane), "lane %s belongs to another pool", number);
+            verify(idle.stream().noneMatch(one -> one.lane().equals(lane)), "lane %s was given back twice", number);
             idle.push(new Idle(number, lane, System.nanoTime()));
         }
     }

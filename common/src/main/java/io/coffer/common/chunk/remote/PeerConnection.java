@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class PeerConnection implements FrameReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
-    /** Then the connection takes no more, and another is made: ids are positive and never used twice. */
+    /** A connection that reaches this id is replaced, because ids are positive and never used twice. */
     private static final int MAX_STREAM_ID = Integer.MAX_VALUE - (1 << 20);
 
     private final Channel channel;

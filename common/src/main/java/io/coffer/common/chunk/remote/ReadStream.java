@@ -20,12 +20,12 @@ final class ReadStream extends ClientStream {
     private final CompletableFuture<Void> outcome = new CompletableFuture<>();
     private final int[] pieces;
 
-    /** Guarded by this, as is the next; where the next bytes go. */
+    /** The destination of the next bytes. Guarded by this, as is the next field. */
     private final ByteBuffer target;
 
     private boolean abandoned;
 
-    /** The event loop's. */
+    /** The number of checksums that have arrived. Used by the event loop. */
     private int piecesKnown;
 
     /** @param target its position stays where it is */

@@ -1,5 +1,7 @@
 package io.coffer.common.chunk.remote;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.checksum.BlockChecksums;
 import io.coffer.common.chunk.ChunkError;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a range from a lane, on the caller's thread. The lane carries whole blocks, and their stored checksums come on the shared connection. A run
  * that is not read for the time of a read's timeout loses its lane.
+ *
+ * <p>Invariant: the lane is never read beyond the end of the run, and returns to its pool only when it is empty. The next request would
+ * otherwise get these bytes, or lose its own.
  */
 final class RemoteChunkRun extends ClientStream implements ChunkRun {
     private static final int BLOCK = BlockChecksums.BLOCK_SIZE;
@@ -106,6 +111,10 @@ final class RemoteChunkRun extends ClientStream implements ChunkRun {
 
     /** Fills an empty buffer with the next blocks, and verifies them. */
     private void receive(ByteBuffer blocks, long begun, Supplier<Duration> patience) throws ChunkException {
+        verify(
+                position % BLOCK == 0 && position + blocks.limit() <= start + answer.join().getBytes(),
+                "a read from the lane at %s does not fit the run",
+                position);
         Lane lane = answer.join().getBare() ? lease.lane().bare() : lease.lane();
         try {
             lane.read(blocks);

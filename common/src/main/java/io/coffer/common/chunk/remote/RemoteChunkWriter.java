@@ -1,5 +1,8 @@
 package io.coffer.common.chunk.remote;
 
+import static com.google.common.base.Verify.verify;
+
+import com.google.common.base.VerifyException;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
@@ -27,6 +30,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a chunk to another node. The caller's thread sends the bytes on a lane if the write has one, and otherwise queues frames within the peer's
  * credit. A long chunk gets its first credit when the peer has opened it, so a peer without memory makes it wait. The last frames are held until the commit, so that a short chunk needs one flush.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>The frames never exceed the credit that the peer has granted.
+ *   <li>The commit is sent only after every byte of the chunk has left. After a failure, the lane is closed and never reused.
+ * </ol>
  */
 final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
     /** Shorter pieces are collected, because each write to a lane is a system call. */
@@ -178,7 +188,7 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
             }
         }
         int bytes = (int) Math.min(Math.min(data.remaining(), FrameType.MAX_BODY_BYTES), credit.get());
-        credit.addAndGet(-bytes);
+        verify(credit.addAndGet(-bytes) >= 0, "a frame would exceed the credit");
         try {
             connection.sendBody(this, data.limit(bytes), options.writeTimeout().toNanos());
         } catch (InterruptedException e) {
@@ -216,7 +226,8 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
                 throw new ChunkException(
                         ChunkError.CHECKSUM_MISMATCH, written + " bytes of the announced " + length + " were written");
             }
-        } catch (ChunkException e) {
+            verify(!collected.isHeld(), "the last bytes of the chunk have not been sent");
+        } catch (ChunkException | VerifyException e) {
             abandon();
             return CompletableFuture.failedFuture(e);
         }

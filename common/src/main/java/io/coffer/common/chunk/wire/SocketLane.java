@@ -1,5 +1,7 @@
 package io.coffer.common.chunk.wire;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.io.Descriptors;
 import io.coffer.common.rpc.NodeConnection;
 import io.netty.channel.Channel;
@@ -25,7 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A lane whose users read and write the socket on their own threads. An event loop only reports that the socket is ready. */
+/**
+ * A lane whose users read and write the socket on their own threads. An event loop only reports that the socket is ready.
+ *
+ * <p>Invariant: the socket is used only under the lock and while the lane is open, and only with direct buffers, whose addresses go to
+ * native code.
+ */
 public final class SocketLane implements Lane, EpollIoHandle {
     private static final Logger LOG = LoggerFactory.getLogger(SocketLane.class);
 
@@ -106,6 +113,7 @@ public final class SocketLane implements Lane, EpollIoHandle {
     @Override
     public synchronized void read(ByteBuffer target) throws IOException {
         requireOpen();
+        verify(target.isDirect(), "a lane needs a direct buffer");
         int bytes = socket.recv(target, target.position(), target.limit());
         if (bytes < 0) {
             throw new EOFException("the peer has closed the lane");
@@ -116,6 +124,7 @@ public final class SocketLane implements Lane, EpollIoHandle {
     @Override
     public synchronized boolean write(ByteBuffer source) throws IOException {
         requireOpen();
+        verify(source.isDirect(), "a lane needs a direct buffer");
         source.position(source.position() + socket.send(source, source.position(), source.limit()));
         return !source.hasRemaining();
     }

@@ -1,5 +1,7 @@
 package io.coffer.common.chunk.wire;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.rpc.NodeConnection;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
@@ -8,7 +10,12 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 
-/** Continues a connection's TLS session on a lane. It relies on BoringSSL's engine, which accepts parts of records and fills targets of any size. */
+/**
+ * Continues a connection's TLS session on a lane. It relies on BoringSSL's engine, which accepts parts of records and fills targets of any
+ * size.
+ *
+ * <p>Invariant: the records leave in the order in which they were encrypted. So no new bytes are encrypted while a record is unsent.
+ */
 final class TlsLane implements Lane {
     /** The most bytes of one record, with its header and tag. */
     private static final int RECORD_BYTES = (16 << 10) + 256;
@@ -62,6 +69,7 @@ final class TlsLane implements Lane {
         requireOpen();
         boolean sent = !unsent.isHeld() || socket.write(unsent.get());
         while (sent && source.hasRemaining()) {
+            verify(!unsent.isHeld() || !unsent.get().hasRemaining(), "unsent records would be overwritten");
             ByteBuffer records = unsent.get().clear();
             while (source.hasRemaining() && records.remaining() >= RECORD_BYTES) {
                 requireProgress(engine.wrap(source, records));

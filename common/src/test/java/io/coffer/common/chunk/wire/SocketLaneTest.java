@@ -1,6 +1,7 @@
 package io.coffer.common.chunk.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.coffer.common.net.EventLoops;
@@ -11,6 +12,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.Socket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -60,6 +62,22 @@ final class SocketLaneTest {
                 assumeThat(socket.getReceiveBufferSize()).isEqualTo(1 << 20);
 
                 assertThat(socket.getIntOpt(IPPROTO_TCP, TCP_WINDOW_CLAMP)).isEqualTo(1 << 20);
+            } finally {
+                SocketLane.retire(channel);
+                channel.closeFuture().sync();
+            }
+        }
+    }
+
+    @Test
+    void aHeapBufferNeverReachesTheNativeSocket() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Channel channel = connect(server);
+            try (Lane lane = channel.eventLoop()
+                    .submit(() -> SocketLane.takeOver(channel, true))
+                    .get()) {
+                assertThatThrownBy(() -> lane.read(ByteBuffer.allocate(1))).hasMessage("a lane needs a direct buffer");
+                assertThatThrownBy(() -> lane.write(ByteBuffer.allocate(1))).hasMessage("a lane needs a direct buffer");
             } finally {
                 SocketLane.retire(channel);
                 channel.closeFuture().sync();
