@@ -1,5 +1,7 @@
 package io.coffer.common.renewal;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coffer.common.codec.IdCodec;
@@ -140,6 +142,7 @@ public record Renewal(
 
     /** The value at the start of the following step. */
     public Renewal advanced(long nowMillis) {
+        checkState(step != RenewalStep.DONE, "the renewal has finished");
         RenewalStep next = scope.steps.get(scope.steps.indexOf(step) + 1);
         long renewed = next == RenewalStep.DONE && scope != Scope.AUTHORITY ? nowMillis : secretsRenewedMillis;
         return new Renewal(id, scope, driver, driverAddress, members, next, "", begunMillis, nowMillis, renewed);

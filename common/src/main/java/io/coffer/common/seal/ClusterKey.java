@@ -1,5 +1,7 @@
 package io.coffer.common.seal;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,9 +16,11 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The key that seals the secrets in the metadata, with all its versions. The founding makes the first version, and each renewal adds one. One
- * version seals, and all of them open. It never shows itself, and comparing takes constant time. Layout:
+ * The key that seals the secrets in the metadata, with all its versions. The founding makes the first version, and each renewal adds one.
+ * One version seals, and all of them open. It is never printed, and a comparison takes constant time. Layout:
  * {@code docs/internals/formats/sealed-secret.md}.
+ *
+ * <p>Invariant: it has at least one version, and the one that seals is among them.
  */
 public final class ClusterKey {
     /** The length of one version, for AES-256. */
@@ -39,6 +43,9 @@ public final class ClusterKey {
     private final List<SecretKey> secrets;
 
     private ClusterKey(byte[] material, int sealing) {
+        verify(
+                material.length % BYTES == 0 && sealing >= 0 && sealing < material.length / BYTES,
+                "the cluster key lacks the version that seals");
         this.material = material;
         this.sealing = sealing;
         this.secrets = IntStream.range(0, material.length / BYTES)

@@ -1,9 +1,15 @@
 package io.coffer.common.seal;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.security.SecureRandom;
 import java.util.function.Supplier;
 
-/** The cluster key of a running process, to which a renewal adds versions. Thread-safe. */
+/**
+ * The cluster key of a running process, to which a renewal adds versions. Thread-safe.
+ *
+ * <p>Invariant: no version is ever dropped, because stored secrets may be sealed with it.
+ */
 public final class LiveClusterKey implements Supplier<ClusterKey> {
     private volatile ClusterKey key;
 
@@ -17,10 +23,9 @@ public final class LiveClusterKey implements Supplier<ClusterKey> {
     }
 
     /** The next key must be durable already, because secrets are sealed with it at once. */
-    public void set(ClusterKey next) {
-        if (!next.versions().containsAll(key.versions())) {
-            throw new IllegalArgumentException("a version of the cluster key must never be dropped");
-        }
+    public synchronized void set(ClusterKey next) {
+        checkArgument(
+                next.versions().containsAll(key.versions()), "a version of the cluster key must never be dropped");
         key = next;
     }
 

@@ -1,5 +1,7 @@
 package io.coffer.common.seal;
 
+import static com.google.common.base.Verify.verify;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -121,7 +123,8 @@ public final class Sealer {
             for (int from = 0; from < secret.length; from += SLICE_BYTES) {
                 written += cipher.update(secret, from, Math.min(SLICE_BYTES, secret.length - from), out, written);
             }
-            cipher.doFinal(out, written);
+            written += cipher.doFinal(out, written);
+            verify(written == out.length - mark.length, "the sealed secret does not fill its buffer");
             return out;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("sealing can't fail", e);

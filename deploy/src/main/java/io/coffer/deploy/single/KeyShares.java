@@ -1,5 +1,8 @@
 package io.coffer.deploy.single;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.PendingCalls;
@@ -35,6 +38,7 @@ import org.slf4j.LoggerFactory;
  *   <li>The whole key is written only where the rule forbids shares, and never to the system place.
  *   <li>Another key is never destroyed: its shares stay, and its file is kept under another name. That includes a later state of this key.
  *   <li>A copy of the store in other directories keeps its share in the system place.
+ *   <li>No version of the key that is in use is ever dropped, and new shares are written only after they have opened the key.
  * </ol>
  */
 final class KeyShares {
@@ -114,6 +118,8 @@ final class KeyShares {
 
     /** Has {@link #arrange} write a later state of the key. It gets a new generation, so no earlier share helps to open it. */
     void follow(ClusterKey next) {
+        checkArgument(
+                KeyVersions.covers(next, KeyVersions.inUse(key)), "a version of the cluster key that is in use would be dropped");
         if (!next.equals(key)) {
             key = next;
             holders = List.of();
@@ -241,6 +247,7 @@ final class KeyShares {
                 .toList()));
 
         if (whole) {
+            verify(directories.stream().noneMatch(Place::isSystem), "the system place would get the whole key");
             holders = List.of();
             shares.clear();
             directories.forEach(place -> shares.put(place.path(), key.bytes()));
@@ -251,6 +258,9 @@ final class KeyShares {
             }
         }
         if (!isComplete(found)) {
+            verify(
+                    pathsOf(List.copyOf(found.keySet())).containsAll(shares.keySet()),
+                    "the former key files would be destroyed before all places have the new ones");
             for (Map.Entry<Place, Map<String, byte[]>> place : found.entrySet()) {
                 write(place.getKey(), place.getValue());
             }
@@ -319,10 +329,12 @@ final class KeyShares {
                 directories,
                 system.map(Place::path).orElse(""),
                 random);
+        List<byte[]> encoded = made.stream().map(KeyShare::encode).toList();
+        verify(open(encoded, drives.size()).equals(Optional.of(key)), "the new shares do not open the cluster key");
         holders = drives;
         shares.clear();
         for (int i = 0; i < drives.size(); i++) {
-            byte[] share = made.get(i).encode();
+            byte[] share = encoded.get(i);
             drives.get(i).forEach(path -> shares.put(path, share));
         }
     }

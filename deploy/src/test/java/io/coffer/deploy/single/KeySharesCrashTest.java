@@ -445,4 +445,16 @@ final class KeySharesCrashTest {
         assertThat(KeyShares.byDrive(List.of(place("a"), place("d"), place("b"), both)))
                 .containsExactly(List.of("d"), List.of("a", "b", "ab"));
     }
+
+    @Test
+    void aKeyThatLacksAVersionInUseIsNotWritten() throws IOException {
+        key = renewed;
+        KeyShares shares = start(renewed);
+        arrange(shares, "abcS");
+
+        assertThatThrownBy(() -> shares.follow(first)).hasMessageContaining("in use would be dropped");
+
+        arrange(shares, "abcS");
+        assertThat(isComplete("abcS")).isTrue();
+    }
 }

@@ -1,9 +1,12 @@
 package io.coffer.metaserver.renewal;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.protobuf.ByteString;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalDesk.Prepared;
+import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.proto.rpc.RenewalMessages;
@@ -11,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -18,6 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A renewal with its new secrets, which only the driver has. They are in a file of its own, because the former secrets open the metadata.
+ *
+ * <p>Invariant: the secrets stay with their renewal, which passes through its steps in order, and a node's new key never changes once it is
+ * known.
  *
  * @param key the new version of the cluster key
  */
@@ -32,6 +39,15 @@ public record DrivenRenewal(Prepared prepared, CertificateAuthority authority, C
     }
 
     DrivenRenewal with(Renewal next) {
+        Renewal now = renewal();
+        List<RenewalStep> steps = now.scope().steps();
+        int advance = steps.indexOf(next.step()) - steps.indexOf(now.step());
+        verify(next.id().equals(now.id()), "the new secrets belong to another renewal");
+        verify(advance == 0 || advance == 1, "a renewal cannot go from %s to %s", now.step(), next.step());
+        for (Renewal.Member member : next.members()) {
+            String known = now.member(member.node()).map(Renewal.Member::fingerprint).orElse("");
+            verify(known.isEmpty() || known.equals(member.fingerprint()), "node %s would get a second key", member.node());
+        }
         return new DrivenRenewal(
                 new Prepared(next, prepared.rootAccessKey(), prepared.rootSecretKey(), prepared.recoveryKey()),
                 authority,

@@ -1,5 +1,7 @@
 package io.coffer.metaserver.renewal;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.protobuf.ByteString;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
@@ -48,6 +50,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Leads the trusted nodes through the steps of a renewal. An intruder may have the former authority, and with it any certificate and the right to
  * write all metadata, so the driver relies only on its own file and on its callers' connections. Thread-safe.
+ *
+ * <p>Invariants:
  *
  * <ol>
  *   <li>A step begins when every trusted node has finished the one before it. Any two of them therefore trust each other, and open each other's secrets.
@@ -372,7 +376,11 @@ public final class RenewalDriver {
                 return NOTHING;
             }
             note(node, request.getProblem().isEmpty() ? "" : label(node) + ": " + request.getProblem());
-            return instruction(own, caller.identity(), request);
+            FollowResponse answer = instruction(own, caller.identity(), request);
+            verify(
+                    answer.getClusterKey().isEmpty() || (isCertified && step.isAfter(RenewalStep.DISTRUST)),
+                    "the new cluster key would reach a holder of the former authority");
+            return answer;
         }
     }
 

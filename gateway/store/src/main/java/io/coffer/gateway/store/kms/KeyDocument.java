@@ -1,5 +1,7 @@
 package io.coffer.gateway.store.kms;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
@@ -14,6 +16,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +24,18 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * The key store as it is kept: a document with the keys and one with their users. Users are written before a key that is new, and read after the
- * keys, so that no key is ever seen without its users. Layout: {@code docs/internals/formats/key-store.md}. Thread-safe.
+ * The stored form of the key store: one named value with the keys, and one with their users. Layout:
+ * {@code docs/internals/formats/key-store.md}. Thread-safe.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>A change never removes or reorders a key or a version, because the objects under it could never be read again.
+ *   <li>The users are written before a new key and read after the keys, so that no key is ever seen without its users.
+ * </ol>
  */
 final class KeyDocument {
-    /** How old what is recalled may be: a key that was disabled is used no longer than that. */
+    /** The greatest age of the cached keys. A disabled key stays in use for at most this time. */
     private static final long MAX_AGE_MILLIS = 1000;
 
     private final NamedValue<List<MasterKey>, RequestException> keys;
@@ -83,7 +93,7 @@ final class KeyDocument {
         return learn(found, users.read(), now);
     }
 
-    /** An answer that was overtaken by a change says nothing new. */
+    /** Joins the keys with their users, and caches the result unless the cache has a later revision. */
     private synchronized List<MasterKey> learn(
             Stored<List<MasterKey>> found, Stored<Map<UUID, KeyUsers>> theirs, long askedMillis) {
         List<MasterKey> joined = found.value().stream()
@@ -104,6 +114,7 @@ final class KeyDocument {
                         .map(key -> key.withUsers(theirs.getOrDefault(key.id(), KeyUsers.ANYBODY)))
                         .toList();
                 List<MasterKey> after = change.of(before);
+                verifyNothingIsLost(before, after);
                 Map<UUID, KeyUsers> given = usersOf(after);
                 given.entrySet().removeAll(usersOf(before).entrySet());
                 users.update(known -> {
@@ -126,6 +137,22 @@ final class KeyDocument {
             }
             throw Refusals.toS3(e);
         }
+    }
+
+    /** It compares by position, so that a stored value with duplicate ids or unordered versions still passes. */
+    private static void verifyNothingIsLost(List<MasterKey> before, List<MasterKey> after) {
+        for (int at = 0; at < before.size(); at++) {
+            UUID id = before.get(at).id();
+            verify(at < after.size() && after.get(at).id().equals(id), "a change would remove the key %s", id);
+            verify(
+                    Collections.indexOfSubList(numbersOf(after.get(at)), numbersOf(before.get(at))) == 0,
+                    "a change would remove a version of the key %s",
+                    id);
+        }
+    }
+
+    private static List<Integer> numbersOf(MasterKey key) {
+        return key.versions().stream().map(MasterKey.Version::number).toList();
     }
 
     private static Map<UUID, KeyUsers> usersOf(List<MasterKey> keys) {

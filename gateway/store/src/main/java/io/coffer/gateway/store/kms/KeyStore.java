@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class KeyStore {
     private static final Logger LOG = LoggerFactory.getLogger(KeyStore.class);
 
-    /** Whose the built-in keys are: nobody's. */
+    /** The owner of the built-in keys, which is no real account. */
     static final AccountId NOBODY = new AccountId("000000000000");
 
     private static final int MAX_DESCRIPTION = 200;
@@ -304,7 +304,7 @@ public final class KeyStore {
         return wrapping(key, "").sealer(random, () -> newest(key.id(), ""));
     }
 
-    /** A key that has the version: one that was rotated a moment ago may not be known yet with it. */
+    /** Finds the key only if it has the wanted version. The cache may lack a version that was added a moment ago. */
     private static Optional<MasterKey> byId(List<MasterKey> keys, DataSeal.Wrapper name) {
         return keys.stream()
                 .filter(key -> key.id().equals(name.id()) && key.newest().number() >= name.version())
@@ -417,7 +417,7 @@ public final class KeyStore {
         return all;
     }
 
-    /** Gives a key another version, which wraps from now on. Those before it go on to open what they have wrapped. */
+    /** Adds a version, which wraps from now on. The earlier versions still unwrap their data keys. */
     public MasterKey rotate(UUID id) throws RequestException, KeyStoreException {
         long now = clock.millis();
         RootKey root = underRoot.commonRoot();
@@ -471,7 +471,7 @@ public final class KeyStore {
         return replace(id, key -> key.withNeededFrom(from));
     }
 
-    /** One key, changed. */
+    /** A change of one key. */
     @FunctionalInterface
     private interface KeyChange {
         MasterKey of(MasterKey key) throws KeyStoreException;

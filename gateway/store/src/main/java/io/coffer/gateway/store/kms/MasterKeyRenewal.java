@@ -1,5 +1,7 @@
 package io.coffer.gateway.store.kms;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -18,7 +20,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** Replaces the master keys after a renewal has replaced the cluster key. Thread-safe. */
+/**
+ * Replaces the master keys after a renewal has replaced the cluster key. Thread-safe.
+ *
+ * <p>Invariant: the bucket groups are fenced only after every enabled key has its new version. An earlier fence would refuse all uploads
+ * under that key.
+ */
 public final class MasterKeyRenewal {
     private final MetadataService metadata;
     private final KeyDocument document;
@@ -108,6 +115,8 @@ public final class MasterKeyRenewal {
 
     /** The fences also stop uploads in progress, and gateways that have not read the key store since. Both then wrap their data keys again. */
     private void fence(List<MasterKey> keys) throws RequestException {
+        keys.forEach(key -> verify(
+                !(key.enabled() && key.awaitsRotation()), "the key %s lacks the version that its fence requires", key.id()));
         Set<GroupId> fenced = new HashSet<>();
         for (List<GroupId> left = groupsExcept(fenced); !left.isEmpty(); left = groupsExcept(fenced)) {
             for (GroupId group : left) {

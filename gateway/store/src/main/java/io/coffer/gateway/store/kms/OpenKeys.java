@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The key store's keys that this process has unwrapped. Whoever keeps the encryption key is asked for each of them by one thread at a time, which belongs
- * to no request: requests wait for its answer, and give up after a time of their own. Thread-safe.
+ * The master keys that this process has unwrapped. Each is unwrapped by a thread of its own, which may have to ask Vault. Requests wait for
+ * that thread, each with its own timeout. Thread-safe.
  */
 final class OpenKeys {
     private static final Logger LOG = LoggerFactory.getLogger(OpenKeys.class);
@@ -26,10 +26,10 @@ final class OpenKeys {
     /** How long a request waits for a key. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** The same after a failure: requests that wait take the places of those that need no key. */
+    /** The wait after a failure. It is short, because waiting requests occupy the places of requests that need no key. */
     private static final Duration LITTLE_PATIENCE = Duration.ofMillis(250);
 
-    /** From a failure to the next question. Requests are refused at once meanwhile. */
+    /** The pause between a failure and the next attempt. Requests are refused at once meanwhile. */
     private static final Duration REST = Duration.ofSeconds(1);
 
     /** An evicted key is unwrapped again. */
@@ -38,7 +38,7 @@ final class OpenKeys {
 
     private final Ticker ticker;
 
-    /** Asks whoever keeps the encryption key. */
+    /** Unwraps a key, locally or in Vault. */
     @FunctionalInterface
     interface Unwrapping {
         byte[] unwrap() throws IOException, GeneralSecurityException;
@@ -59,7 +59,7 @@ final class OpenKeys {
         this.ticker = ticker;
     }
 
-    /** ServiceUnavailable when it can't be had now. */
+    /** Fails with ServiceUnavailable if the key cannot be unwrapped now. */
     byte[] get(DataSeal.Wrapper name, Unwrapping how) throws RequestException {
         Question question = questions.get(name);
         if (question == null || isToBeRepeated(question)) {

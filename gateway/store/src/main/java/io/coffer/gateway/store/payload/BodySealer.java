@@ -1,5 +1,8 @@
 package io.coffer.gateway.store.payload;
 
+import static com.google.common.base.Preconditions.checkState;
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.encryption.SealedLayout;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -12,7 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts one body, run by run, with its own data key. Used by one thread. */
+/**
+ * Encrypts one body, run by run, with its own data key. Used by one thread.
+ *
+ * <p>Invariant: no two blocks of a body have the same nonce. The nonce consists of the number of the run and that of the block, and both only
+ * rise.
+ */
 public final class BodySealer {
     private final DataKey key;
     private final DataSeal.Wrapper wrapper;
@@ -75,9 +83,8 @@ public final class BodySealer {
 
     /** @param work {@link #workBytes} that belong to the run until it ends. In a direct buffer, blocks are sealed and sent without a copy */
     public Run run(long length, ByteBuffer work) {
-        if (runs > 0 && wrapper.equals(DataSeal.Wrapper.DERIVING)) {
-            throw new IllegalStateException("a derived data key encrypts one run");
-        }
+        checkState(runs == 0 || !wrapper.equals(DataSeal.Wrapper.DERIVING), "a derived data key encrypts one run");
+        checkState(runs >= 0, "the numbers of the runs are used up");
         return new Run(new DataSeal(wrapper, wrapped, runs++), length, work);
     }
 
@@ -148,9 +155,8 @@ public final class BodySealer {
 
         /** Returns the authentication tags that follow the run's blocks, once all blocks are encrypted. */
         public ByteBuffer tags() {
-            if (left != 0) {
-                throw new IllegalStateException(left + " bytes are missing");
-            }
+            checkState(left == 0, "%s bytes are missing", left);
+            verify(!tags.hasRemaining(), "a block has no tag");
             return tags.flip();
         }
     }

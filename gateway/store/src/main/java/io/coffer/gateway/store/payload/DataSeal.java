@@ -1,5 +1,7 @@
 package io.coffer.gateway.store.payload;
 
+import static com.google.common.base.Verify.verify;
+
 import io.coffer.common.metadata.encryption.Seal;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -99,6 +101,7 @@ public final class DataSeal {
                 .putInt(wrapper.version())
                 .put(wrapped)
                 .putInt(run);
+        verify(!out.hasRemaining(), "the wrapped data key is too short");
         return new Seal(out.flip());
     }
 

@@ -404,4 +404,17 @@ class KeyStoreTest {
         }
         assertThat(store.arnOf("nonsense")).isEqualTo("nonsense");
     }
+
+    @Test
+    void aChangeThatWouldLoseAKeyOrAVersionIsNotStored() throws Exception {
+        MasterKey key = store.rotate(store.create(ACCOUNT, "a", "").id());
+        InstantSource clock = () -> Instant.ofEpochMilli(now);
+        KeyDocument document =
+                new KeyDocument(new MetadataService(documents, clock, () -> random, Duration.ofSeconds(1)), clock);
+
+        assertThatThrownBy(() -> document.change(_ -> List.of())).hasMessageContaining("would remove the key");
+        assertThatThrownBy(() -> document.change(_ -> List.of(key.withVersions(List.of(key.newest())))))
+                .hasMessageContaining("would remove a version");
+        assertThat(store.keys()).containsExactly(key);
+    }
 }
