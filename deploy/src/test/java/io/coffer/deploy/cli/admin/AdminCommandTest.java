@@ -283,7 +283,8 @@ final class AdminCommandTest extends AdminCommandFixture {
                 "{\"redundancy\":\"DEGRADED\",\"volumes\":9,\"exposure\":[{\"spare\":1,\"missing\":1,\"volumes\":2},"
                         + "{\"spare\":2,\"missing\":0,\"volumes\":7}],\"members\":[{\"volumeId\":\"4\",\"index\":2,\"spare\":1,"
                         + "\"state\":\"CATCHING_UP\",\"node\":\"data-3\",\"diskId\":\"d\",\"path\":\"/a\",\"from\":\"\","
-                        + "\"behindSince\":\"t\",\"behindSeconds\":40}],\"moreMembers\":0}";
+                        + "\"behindSince\":\"t\",\"behindSeconds\":40}],\"moreMembers\":0,"
+                        + "\"bytesPerSecond\":2048,\"secondsLeft\":-1}";
         answers.put("GET /v1/repair", repair);
 
         assertThat(run("repair", "status", "--json")).isZero();
@@ -291,9 +292,11 @@ final class AdminCommandTest extends AdminCommandFixture {
         out.getBuffer().setLength(0);
         assertThat(run("repair", "status")).isZero();
         assertThat(out.toString()).isEqualTo("""
-                        redundancy   DEGRADED
-                        volumes      9
-                        moreMembers  0
+                        redundancy      DEGRADED
+                        volumes         9
+                        moreMembers     0
+                        bytesPerSecond  2.00 KiB
+                        secondsLeft     unknown
 
                         SPARE  MISSING  VOLUMES
                         1      1        2
@@ -310,7 +313,7 @@ final class AdminCommandTest extends AdminCommandFixture {
         answers.put("POST /v1/verify", """
                 {"counts": {"versions": 2, "whole": 1, "lost": 1}, "next": "", "objects": [
                   {"verdict": "LOST", "bucket": "b", "key": "a\\n\\u001b[2J", "versionId": "null", "worstExtent": {
-                    "scheme": "ec-4+2", "spare": -1, "mayReturn": true,
+                    "verdict": "LOST", "scheme": "ec-4+2", "spare": -1, "mayReturn": true,
                     "chunks": [{"index": 3, "state": "NO_ANSWER", "node": "data-4", "path": "/d"}]}}]}""");
         assertThat(run("verify", "s3://b/a/")).isEqualTo(4);
         assertThat(requests).singleElement().asString().contains("\"bucket\":\"b\"", "\"prefix\":\"a/\"");
