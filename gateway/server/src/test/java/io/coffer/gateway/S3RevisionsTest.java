@@ -111,11 +111,11 @@ final class S3RevisionsTest {
 
     @Test
     void theSettingsOfABucket() {
-        checkAnswered(at(
+        checkAtomic(at(
                 "/data?publicAccessBlock",
                 "<PublicAccessBlockConfiguration><%1$s>true</%1$s></PublicAccessBlockConfiguration>",
                 List.of("BlockPublicAcls", "IgnorePublicAcls", "BlockPublicPolicy")));
-        checkAnswered(at(
+        checkAtomic(at(
                 "/data?ownershipControls",
                 "<OwnershipControls><Rule><ObjectOwnership>%s</ObjectOwnership></Rule></OwnershipControls>",
                 List.of("ObjectWriter", "BucketOwnerPreferred", "BucketOwnerEnforced")));
@@ -126,18 +126,34 @@ final class S3RevisionsTest {
                         "",
                         "<BucketKeyEnabled>true</BucketKeyEnabled>",
                         "<BlockedEncryptionTypes><EncryptionType>SSE-C</EncryptionType></BlockedEncryptionTypes>"));
-        checkAnswered(encryption);
+        checkAtomic(encryption);
         checkRemoval(encryption, "/data?encryption");
         assertThat(encryption.revision()).isEqualTo(Revisions.NONE);
-        checkAnswered(at(
+        checkAtomic(at(
                 "/data?object-lock",
                 "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention><Mode>GOVERNANCE</Mode><Days>%s</Days></DefaultRetention></Rule></ObjectLockConfiguration>",
                 List.of("1", "2", "3")));
         owner.ok("PUT", "/plain", "");
-        check(at(
+        Document versioning = at(
                 "/plain?versioning",
                 "<VersioningConfiguration><Status>%s</Status></VersioningConfiguration>",
-                List.of("Enabled", "Suspended", "Enabled")));
+                List.of("Enabled", "Suspended", "Enabled"));
+        check(versioning);
+        assertSaved(versioning.save(1, versioning.revision()));
+        checkRace(versioning);
+    }
+
+    @Test
+    void aChangeOfAnotherSettingAtTheSameInstantIsNoConflict() {
+        Document ownership = at(
+                "/data?ownershipControls",
+                "<OwnershipControls><Rule><ObjectOwnership>%s</ObjectOwnership></Rule></OwnershipControls>",
+                List.of("ObjectWriter"));
+        String seen = ownership.revision();
+        Interceptor colleague = Interceptor.before(_ -> owner.ok("PUT", "/data?tagging", TAGS.formatted("one")));
+        store.metadata.intercept(colleague.times(1).when(MetadataCall::isCommand));
+        assertSaved(ownership.save(0, seen));
+        assertThat(ownership.read().get().text()).contains("ObjectWriter");
     }
 
     @Test
@@ -148,11 +164,14 @@ final class S3RevisionsTest {
                 .isFalse();
         Document tags = at("/data/file?tagging", TAGS, WORDS);
         check(tags);
+        checkRace(tags);
         checkRemoval(tags, "/data/file?tagging");
-        check(at(
+        Document retention = at(
                 "/data/file?retention",
                 "<Retention><Mode>GOVERNANCE</Mode><RetainUntilDate>%s-01-01T00:00:00Z</RetainUntilDate></Retention>",
-                List.of("2028", "2029", "2030")));
+                List.of("2028", "2029", "2030"));
+        check(retention);
+        checkRace(new Document(retention.read(), retention.write(), List.of("2031", "2032")));
         Document metadata = new Document(
                 () -> owner.ok("HEAD", "/data/file", "", Revisions.HEADER, "true"),
                 (value, condition) -> owner.send(

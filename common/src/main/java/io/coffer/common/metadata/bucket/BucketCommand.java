@@ -102,9 +102,13 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      * need takes effect once they have it and {@link NoteSettingsApplied} confirms that.
      *
      * @param keepsRetention whether it is refused with SOURCE_CHANGED if it would weaken the default retention. It needs version 7
+     * @param ifRevision the revision of the bucket's settings to replace; any other is refused with STALE_EPOCH. Null to replace whichever. It needs version 9
      */
-    record SetBucketSetting(BucketId bucket, BucketSetting setting, boolean keepsRetention)
+    record SetBucketSetting(BucketId bucket, BucketSetting setting, boolean keepsRetention, @Nullable Long ifRevision)
             implements BucketCommand<BucketReply> {
+        public SetBucketSetting(BucketId bucket, BucketSetting setting, boolean keepsRetention) {
+            this(bucket, setting, keepsRetention, null);
+        }
 
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
@@ -138,6 +142,9 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
                     }
                 }
             }
+            if (ifRevision != null) {
+                m.setIfRevision(ifRevision);
+            }
             envelope.setSetBucketSetting(m.setKeepsRetention(keepsRetention));
         }
 
@@ -161,7 +168,8 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
                         case NO_ENCRYPTION -> new BucketSetting.Encrypted(null);
                         case SETTING_NOT_SET -> throw new IllegalArgumentException("an unknown or empty setting");
                     },
-                    m.getKeepsRetention());
+                    m.getKeepsRetention(),
+ m.hasIfRevision() ? m.getIfRevision() : null);
         }
     }
 

@@ -5,6 +5,7 @@ import io.coffer.proto.metadata.ValueMessages;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,20 @@ public record BucketSettings(
     /** These without what tells revisions apart. */
     public boolean sameAs(BucketSettings others) {
         return asFirst().equals(others.asFirst());
+    }
+
+    /** Whether these and other settings have the same value of the kind that a change would replace. */
+    public boolean agreeOn(BucketSetting change, BucketSettings others) {
+        return switch (change) {
+            case BucketSetting.Versions _, BucketSetting.MfaVersions _ ->
+                partition.versioning() == others.partition.versioning()
+                        && partition.mfaDelete() == others.partition.mfaDelete();
+            case BucketSetting.Locks _ -> partition.lock().equals(others.partition.lock());
+            case BucketSetting.OwnershipControls _ -> ownership == others.ownership;
+            case BucketSetting.PublicAccess _ -> Objects.equals(publicAccessBlock, others.publicAccessBlock);
+            case BucketSetting.AccelerationSuspended _ -> accelerationSuspended == others.accelerationSuspended;
+            case BucketSetting.Encrypted _ -> Objects.equals(encryption, others.encryption);
+        };
     }
 
     public BucketSettings with(BucketSetting setting) {

@@ -378,6 +378,7 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
      * INVALID_ARGUMENT for a retention that is over.
      *
      * @param keepsHolds whether it is refused with SOURCE_CHANGED if it would lift or shorten a hold. It needs version 7
+     * @param expected PRECONDITION_FAILED if the version has other ones; null for any. It needs version 9
      */
     record ChangeVersion(
             PartitionRef partition,
@@ -385,11 +386,12 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
             VersionSelector version,
             VersionChange change,
             boolean ifCurrent,
-            boolean keepsHolds)
+            boolean keepsHolds,
+            @Nullable ExpectedAttributes expected)
             implements ObjectCommand<PutReply> {
         public ChangeVersion(
                 PartitionRef partition, String key, VersionSelector version, VersionChange change, boolean ifCurrent) {
-            this(partition, key, version, change, ifCurrent, false);
+            this(partition, key, version, change, ifCurrent, false, null);
         }
 
         @Override
@@ -420,6 +422,9 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                 case VersionChange.Grants(AccessControlList acl) -> m.setAcl(acl.toMessage());
                 case VersionChange.FileTime(long seconds) -> m.setFileTime(seconds);
             }
+            if (expected != null) {
+                m.setExpected(expected.toMessage());
+            }
             envelope.setChangeVersion(m);
         }
 
@@ -447,7 +452,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     VersionSelector.fromMessage(m.getVersion()),
                     change,
                     m.getIfCurrent(),
-                    m.getKeepsHolds());
+                    m.getKeepsHolds(),
+ m.hasExpected() ? ExpectedAttributes.fromMessage(m.getExpected()) : null);
         }
     }
 

@@ -3,15 +3,20 @@ package io.coffer.common.metadata.recovery;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.common.metadata.bucket.BucketReply;
+import java.util.List;
 
 /** Changes the recovery window and the views of a bucket. Each change takes effect once the partitions have the settings of the reply. */
 public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
     BucketId bucket();
 
-    /** Lengthens the window at once. A shorter length, or 0, applies only after the present length has passed, and is ignored with {@code neverShortens}. */
-    record SetWindow(BucketId bucket, long lengthMillis, boolean neverShortens) implements WindowCommand {
+    /**
+     * Lengthens the window at once. A shorter length, or 0, applies only after the present length has passed, and is ignored with {@code neverShortens}.
+     *
+     * @param ifLengths STALE_EPOCH unless the window has these {@linkplain WindowState#lengths lengths}; empty for any. It needs version 9
+     */
+    record SetWindow(BucketId bucket, long lengthMillis, boolean neverShortens, List<Long> ifLengths) implements WindowCommand {
         public SetWindow(BucketId bucket, long lengthMillis) {
-            this(bucket, lengthMillis, false);
+            this(bucket, lengthMillis, false, List.of());
         }
     }
 

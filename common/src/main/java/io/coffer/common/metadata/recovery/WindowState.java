@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.recovery;
 
 import io.coffer.common.codec.DerivedCodec;
+import io.coffer.common.metadata.bucket.RecoveryWindow;
 import io.coffer.proto.metadata.RecoveryMessages;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -38,6 +39,11 @@ public record WindowState(
     public WindowState {
         changes = List.copyOf(changes);
         views = List.copyOf(views);
+    }
+
+    /** The present length of the window in milliseconds, followed by that of a waiting shortening. */
+    public List<Long> lengths(RecoveryWindow window) {
+        return shortening == null ? List.of(window.lengthMillis()) : List.of(window.lengthMillis(), shortening.lengthMillis());
     }
 
     public WindowState withShortening(@Nullable Shortening next) {

@@ -117,12 +117,13 @@ final class Version7FormatTest {
                         new VersionChange.Retention(
                                 RetentionMode.COMPLIANCE, 1, new EventHold(new HoldDuration(2, 0), 3), false),
                         false,
-                        true),
+                        true,
+                        null),
                 new ReplicaCommand.PutReplica(PARTITION, VERSION, null, false, true, true),
                 new TierCommand.BeginRestore(
                         PARTITION, new VersionRestore(BUCKET, "k", new VersionId(9), 1, 2, Retrieval.BULK), true),
                 new TierCommand.KeepCopy(new ExtentId(1, 2), null, 3, new ExtentId(4, 5)),
-                new WindowCommand.SetWindow(BUCKET, 1, true),
+                new WindowCommand.SetWindow(BUCKET, 1, true, List.of()),
                 new WindowCommand.PurgeWindow(BUCKET, 1),
                 new WindowCommand.StartRollback(
                         BUCKET, new RollbackOrder(1, "", false, 0, "", "", false, true, false, false)),

@@ -32,6 +32,9 @@ final class BucketSettingRules {
     static Reply set(Transaction tx, Stamp stamp, SetBucketSetting c) throws RefusedException {
         StoredBucket stored = BucketRules.require(tx, c.bucket());
         BucketSettings settings = stored.bucket().settings();
+        if (c.ifRevision() != null && c.ifRevision() != settings.revision()) {
+            throw new RefusedException(Refusal.STALE_EPOCH);
+        }
         check(settings, c.setting());
         if (c.keepsRetention()
                 && c.setting() instanceof BucketSetting.Locks(ObjectLock lock)

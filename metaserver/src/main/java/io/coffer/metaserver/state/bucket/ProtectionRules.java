@@ -34,7 +34,7 @@ public final class ProtectionRules {
         switch (command) {
             case ProtectionCommand.CreatePolicy c -> create(tx, c.policy());
             case ProtectionCommand.DeletePolicy c -> delete(tx, c.name());
-            case ProtectionCommand.SetDefaultPolicy c -> setDefault(tx, c.account(), c.name());
+            case ProtectionCommand.SetDefaultPolicy c -> setDefault(tx, c);
         }
         return Reply.DONE;
     }
@@ -86,7 +86,13 @@ public final class ProtectionRules {
         MapRows.delete(tx, ClusterRows.POLICIES, ClusterRows.policy(name));
     }
 
-    private static void setDefault(Transaction tx, @Nullable AccountId account, String name) throws RefusedException {
+    private static void setDefault(Transaction tx, ProtectionCommand.SetDefaultPolicy c) throws RefusedException {
+        AccountId account = c.account();
+        String name = c.name();
+        if (c.ifName() != null
+                && !c.ifName().equals(account == null ? clusterDefault(tx) : AccountRules.require(tx, account).defaultPolicy())) {
+            throw new RefusedException(Refusal.STALE_EPOCH);
+        }
         if (!name.isEmpty()) {
             use(tx, name);
         }

@@ -59,7 +59,7 @@ public final class WindowRules {
     public static Reply apply(Transaction tx, Stamp stamp, WindowCommand command) throws RefusedException {
         WindowRules rules = new WindowRules(tx, stamp, BucketRules.requireEvenDeleted(tx, command.bucket()));
         switch (command) {
-            case WindowCommand.SetWindow c -> rules.setLength(c.lengthMillis(), c.neverShortens());
+            case WindowCommand.SetWindow c -> rules.setLength(c);
             case WindowCommand.CreateView c -> rules.createView(c);
             case WindowCommand.DeleteView c -> rules.deleteView(c.name());
             case WindowCommand.PurgeWindow c -> rules.purge(c.untilMicros());
@@ -115,14 +115,18 @@ public final class WindowRules {
         }
     }
 
-    private void setLength(long millis, boolean neverShortens) throws RefusedException {
+    private void setLength(WindowCommand.SetWindow c) throws RefusedException {
         if (stored.bucket().state() != Bucket.State.ACTIVE) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
         }
+        if (!c.ifLengths().isEmpty() && !c.ifLengths().equals(state.lengths(window))) {
+            throw new RefusedException(Refusal.STALE_EPOCH);
+        }
+        long millis = c.lengthMillis();
         if (bounded(millis) >= window.lengthMillis()) {
             window = window.withLength(millis);
             state = state.withShortening(null);
-        } else if (!neverShortens) {
+        } else if (!c.neverShortens()) {
             shorten(millis);
         }
     }

@@ -38,6 +38,9 @@ final class VersionRules {
         if (c.change() instanceof VersionChange.FileTime && !takesFileTime(scope, version)) {
             throw new RefusedException(Refusal.PRECONDITION_FAILED);
         }
+        if (c.expected() != null && !c.expected().holdFor(c.change(), version.attributes())) {
+            throw new RefusedException(Refusal.PRECONDITION_FAILED);
+        }
         StoredVersion changed = version.withAttributes(after(scope, version.attributes(), c.change()));
         if (c.keepsHolds()) {
             LockRules.requireHoldsKept(

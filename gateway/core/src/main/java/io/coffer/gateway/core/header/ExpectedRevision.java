@@ -1,5 +1,7 @@
 package io.coffer.gateway.core.header;
 
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -32,6 +34,13 @@ public record ExpectedRevision(@Nullable String value) {
     /** PreconditionFailed if another revision is stored. */
     public void require(String stored) throws RequestException {
         if (!matches(stored)) {
+            throw refusal();
+        }
+    }
+
+    /** PreconditionFailed if the metadata have refused a write because this revision was replaced after it had been compared. */
+    public void refuseIfStale(RefusedException refused) throws RequestException {
+        if (isGiven() && refused.refusal() == Refusal.STALE_EPOCH) {
             throw refusal();
         }
     }

@@ -183,8 +183,18 @@ final class AdminRevisionsTest extends TenantsFixture {
     void aRecoveryWindow() {
         group.given().bucket("records", ROOT);
         String path = "buckets/records/window";
-        checkOneAfterAnother(new Document(
+        check(new Document(
                 "GET " + path, "/revision", "PUT " + path + " {'length':'%s'}", List.of("1d", "2d", "3d")));
+    }
+
+    @Test
+    void theDefaultProtection() {
+        call("POST protection/policies {'name':'mine','large':'replica-1'}");
+        assertStale(overtaken(
+                "PUT protection/default {'policy':'replica-1'}",
+                Revisions.NONE,
+                () -> assertSaved(send("PUT protection/default {'policy':'mine'}", Revisions.NONE))));
+        assertThat(call("GET protection/default").path("policy").asString()).isEqualTo("mine");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.bucket;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Query;
@@ -263,10 +264,39 @@ public final class BucketService {
 
     /** @param keepsRetention whether it fails with OperationAborted if a stronger default retention is stored by then */
     public void set(Bucket bucket, BucketSetting setting, boolean keepsRetention) throws RequestException {
-        Bucket changed = metadata.write(new BucketCommand.SetBucketSetting(bucket.id(), setting, keepsRetention))
-                .bucket();
+        set(bucket, setting, keepsRetention, ExpectedRevision.ANY);
+    }
+
+    /**
+     * Changes a setting for a client.
+     *
+     * @param bucket if a revision is expected, the bucket whose setting the caller has found to have it. PreconditionFailed if that setting has changed since
+     */
+    public void set(Bucket bucket, BucketSetting setting, boolean keepsRetention, ExpectedRevision expected)
+            throws RequestException {
+        Bucket changed = expected.isGiven() && metadata.hasReached(KnownVersions.RELEASE_0_6)
+                ? setIfUnchanged(bucket, setting, keepsRetention).orElseThrow(expected::refusal)
+                : metadata.write(new BucketCommand.SetBucketSetting(bucket.id(), setting, keepsRetention))
+                        .bucket();
         buckets.put(changed);
         settle(changed);
+    }
+
+    /** All settings of a bucket share one revision, so the command is repeated if another setting has changed. */
+    private Optional<Bucket> setIfUnchanged(Bucket seen, BucketSetting setting, boolean keepsRetention)
+            throws RequestException {
+        try {
+            return metadata.compareAndSet(() -> {
+                BucketSettings now = metadata.again(seen).settings();
+                return now.agreeOn(setting, seen.settings())
+                        ? Optional.of(metadata.submit(new BucketCommand.SetBucketSetting(
+                                        seen.id(), setting, keepsRetention, now.revision()))
+                                .bucket())
+                        : Optional.<Bucket>empty();
+            });
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
     }
 
     /**

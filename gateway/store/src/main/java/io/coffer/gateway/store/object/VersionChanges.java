@@ -1,9 +1,11 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ByteSelection;
+import io.coffer.common.metadata.object.ExpectedAttributes;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
@@ -15,12 +17,14 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.header.UserMetadata;
 import io.coffer.gateway.store.bucket.LockBounds;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.tier.ReturnRoom;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Changes the tags, ACL, lock and other attributes of stored versions. This is a part of {@link ObjectService}. Thread-safe; blocks. */
 public final class VersionChanges {
@@ -60,10 +64,19 @@ public final class VersionChanges {
             VersionChange change,
             VersionCheck check)
             throws RequestException {
-        return change(bucket, key, asked, target, change, check, false);
+        return change(bucket, key, asked, target, change, check, Conditions.NONE);
     }
 
-    /** @param keepsHolds whether it fails with OperationAborted if it would lift or shorten a hold */
+    /**
+     * What must still be true when a change is applied.
+     *
+     * @param keepsHolds whether it fails with OperationAborted if it would lift or shorten a hold
+     * @param expected it fails with PreconditionFailed if the version has other ones; null for any
+     */
+    public record Conditions(boolean keepsHolds, @Nullable ExpectedAttributes expected) {
+        public static final Conditions NONE = new Conditions(false, null);
+    }
+
     public PutReply change(
             Bucket bucket,
             String key,
@@ -71,7 +84,7 @@ public final class VersionChanges {
             VersionSelector target,
             VersionChange change,
             VersionCheck check,
-            boolean keepsHolds)
+            Conditions conditions)
             throws RequestException {
         locks.require(bucket, change);
         ObjectLookup.requireKnown(metadata, bucket, target);
@@ -84,12 +97,16 @@ public final class VersionChanges {
                     true);
         }
         boolean pinned = asked instanceof VersionSelector.Latest && !target.equals(asked);
+        ExpectedAttributes expected = conditions.expected() != null && metadata.hasReached(KnownVersions.RELEASE_0_6) ? conditions.expected() : null;
         try {
             return metadata.submit(
                     bucket,
                     key,
-                    partition -> new ObjectCommand.ChangeVersion(partition, key, target, change, pinned, keepsHolds));
+                    partition -> new ObjectCommand.ChangeVersion(partition, key, target, change, pinned, conditions.keepsHolds(), expected));
         } catch (RefusedException e) {
+            if (e.refusal() == Refusal.PRECONDITION_FAILED && expected != null) {
+                throw ExpectedRevision.ANY.refusal();
+            }
             if (e.refusal() == Refusal.NO_SUCH_KEY || e.refusal() == Refusal.NO_SUCH_VERSION) {
                 lookup.checked(bucket, key, asked, ByteSelection.NONE, check);
                 if (pinned) {

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.recovery;
 
 import static io.coffer.gateway.api.admin.recovery.RecoveryErrors.translated;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
@@ -208,8 +209,7 @@ public final class WindowRoutes {
     }
 
     private static String revisionOf(BucketPast past) {
-        WindowState.Shortening next = past.state().shortening();
-        return Revisions.of(past.bucket().window().lengthMillis() + (next == null ? "" : " " + next.lengthMillis()));
+        return Revisions.of(past.state().lengths(past.bucket().window()).toString());
     }
 
     /** The last moment of a deleted bucket leaves the window before the bucket is erased, and nothing can be brought back after that. */
@@ -246,10 +246,15 @@ public final class WindowRoutes {
             purges.keepAllowed(past);
         }
         long returning = length.isZero() || bucket.window().isOn() ? 0 : returningBytes(bucket);
-        return show(
-                request,
-                windows.change(new WindowCommand.SetWindow(bucket.id(), length.toMillis(), !shortens)),
-                returning);
+        List<Long> seen = request.expectedRevision().isGiven() && parts.metadata().hasReached(KnownVersions.RELEASE_0_6)
+                ? past.state().lengths(past.bucket().window()) : List.of();
+        WindowCommand command = new WindowCommand.SetWindow(bucket.id(), length.toMillis(), !shortens, seen);
+        try {
+            return show(request, windows.change(command), returning);
+        } catch (RefusedException e) {
+            request.expectedRevision().refuseIfStale(e);
+            throw e;
+        }
     }
 
     /** A repetition would not help, so the refusal is no error of the server. */

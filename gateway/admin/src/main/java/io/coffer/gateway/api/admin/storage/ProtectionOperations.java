@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.storage;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.AccountId;
@@ -154,7 +155,13 @@ public final class ProtectionOperations {
         DefaultPoliciesReply stored = protections.defaults();
         String before = account == null ? stored.cluster() : stored.accounts().getOrDefault(account, "");
         request.expectedRevision().require(Revisions.of(before));
-        metadata.submit(new ProtectionCommand.SetDefaultPolicy(account, policy.name()));
+        boolean compares = request.expectedRevision().isGiven() && metadata.hasReached(KnownVersions.RELEASE_0_6);
+        try {
+            metadata.submit(new ProtectionCommand.SetDefaultPolicy(account, policy.name(), compares ? before : null));
+        } catch (RefusedException e) {
+            request.expectedRevision().refuseIfStale(e);
+            throw e;
+        }
         protections.awaitVolumes(policy.name());
     }
 

@@ -9,6 +9,7 @@ import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.S3Acts;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.ObjectLockConfiguration;
 import io.coffer.gateway.store.bucket.BucketService;
@@ -33,8 +34,8 @@ record ObjectLockCodec(BucketService changes, LockBounds bounds, S3Acts acts)
 
     @Override
     public void put(Bucket named, ObjectLock asked, Request request) throws RequestException {
-        // The request has found the bucket before it read the body.
-        Bucket bucket = changes.find(named.id()).orElse(named);
+        // The request has found the bucket before it read the body, unless its revision has been compared since.
+        Bucket bucket = ExpectedRevision.of(request.headers()).isGiven() ? named : changes.find(named.id()).orElse(named);
         ObjectLock before = bucket.settings().partition().lock();
         if (before.enabled() && asked.equals(before)) {
             changes.settle(bucket);
@@ -57,7 +58,7 @@ record ObjectLockCodec(BucketService changes, LockBounds bounds, S3Acts acts)
             changes.set(bucket, new BucketSetting.Versions(Versioning.ENABLED));
         }
         try {
-            changes.set(bucket, new BucketSetting.Locks(asked), keepsRetention);
+            changes.set(bucket, new BucketSetting.Locks(asked), keepsRetention, ExpectedRevision.of(request.headers()));
         } catch (RequestException e) {
             throw e.error() == RequestError.INVALID_BUCKET_STATE
                     ? new RequestException(

@@ -59,11 +59,10 @@ public final class PutBucketVersioning implements Operation {
     @Override
     public S3Response handle(Request request) throws RequestException, IOException {
         VersioningConfiguration asked = VersioningConfiguration.parse(Documents.readRequired(request));
-        Bucket bucket = buckets.of(request);
         ExpectedRevision expected = ExpectedRevision.of(request.headers());
+        Bucket bucket = expected.isGiven() ? buckets.again(buckets.of(request)) : buckets.of(request);
         if (expected.isGiven()) {
-            Bucket now = buckets.again(bucket);
-            expected.require(Revisions.of(new VersioningConfiguration(now.versioning(), MfaDelete.isOn(now)).toXml()));
+            expected.require(Revisions.of(new VersioningConfiguration(bucket.versioning(), MfaDelete.isOn(bucket)).toXml()));
         }
         if (asked.versioning() != Versioning.ENABLED
                 && !Subscriptions.of(documents, bucket)
@@ -87,11 +86,11 @@ public final class PutBucketVersioning implements Operation {
                 if (!wanted) {
                     check.protect(Act.DISABLE_MFA_DELETE, bucket);
                 }
-                changes.set(bucket, new BucketSetting.MfaVersions(asked.versioning(), wanted));
+                changes.set(bucket, new BucketSetting.MfaVersions(asked.versioning(), wanted), false, expected);
                 return bucket;
             });
         } else {
-            changes.set(bucket, new BucketSetting.Versions(asked.versioning()));
+            changes.set(bucket, new BucketSetting.Versions(asked.versioning()), false, expected);
         }
         return S3Response.empty(200, Headers.EMPTY);
     }

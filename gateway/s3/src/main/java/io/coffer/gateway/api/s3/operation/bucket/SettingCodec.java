@@ -4,6 +4,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.store.bucket.BucketService;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +21,11 @@ interface SettingCodec<T> extends RemovableCodec<T> {
     @Override
     default void put(Bucket bucket, T asked, Request request) throws RequestException {
         check(bucket, asked, request);
-        changes().set(bucket, setting(asked));
+        changes().set(bucket, setting(asked), false, ExpectedRevision.of(request.headers()));
     }
 
     @Override
     default void remove(Bucket bucket, Request request) throws RequestException {
-        changes().set(bucket, setting(null));
+        changes().set(bucket, setting(null), false, ExpectedRevision.of(request.headers()));
     }
 }

@@ -39,9 +39,9 @@ final class BodyChanges {
                 request.query().first(VersionIds.PARAMETER),
                 change));
         request.notes().chargeDeferred();
-        versions.requireRevision(request.with(permit), version, change);
+        Request permitted = request.with(permit);
         return overrides.concerns(bucket, change)
-                ? overrides.change(spec.name(), request.with(permit), bucket, version, change)
-                : versions.change(request.with(permit), version, change);
+                ? overrides.change(spec.name(), permitted, bucket, version, change, versions.expected(permitted, version, change))
+                : versions.change(permitted, version, change);
     }
 }

@@ -39,7 +39,6 @@ public final class DeleteObjectTagging implements Operation {
     public S3Response handle(Request request) throws RequestException {
         VersionSelector version = ObjectVersions.version(request);
         VersionChange removal = new VersionChange.Tags(Map.of());
-        versions.requireRevision(request, version, removal);
         return S3Response.empty(NO_CONTENT, versions.change(request, version, removal));
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.HoldDuration;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ExpectedAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionLock;
@@ -17,8 +18,10 @@ import io.coffer.gateway.api.s3.operation.DeleteConditions;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.object.VersionChanges;
 import io.coffer.gateway.store.object.VersionCheck;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the protected acts in deletions of versions and in changes of their locks. Many programs always ask to bypass governance. Where that
@@ -68,7 +71,7 @@ public record LockOverrides(ObjectService objects, S3Acts acts) {
     }
 
     /** Changes the version that it has examined, and no later one of the key. Returns the headers that name it. */
-    Headers change(String operation, Request request, Bucket bucket, VersionSelector asked, VersionChange change)
+    Headers change(String operation, Request request, Bucket bucket, VersionSelector asked, VersionChange change, @Nullable ExpectedAttributes expected)
             throws RequestException {
         VersionCheck permitted = new PermittedVersion(request);
         ObjectVersion found = objects.head(bucket, request.key(), asked, permitted);
@@ -84,7 +87,7 @@ public record LockOverrides(ObjectService objects, S3Acts acts) {
                                 new VersionSelector.Exact(found.version()),
                                 allowed,
                                 permitted,
-                                !check.isProtected());
+                                new VersionChanges.Conditions(!check.isProtected(), expected));
             });
         }
         Headers.Builder response = new Headers.Builder();

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.s3.operation.object;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ExpectedAttributes;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.PutReply;
@@ -19,7 +20,9 @@ import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.store.object.ObjectErrors;
 import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.object.VersionChanges;
 import io.coffer.gateway.store.object.VersionCheck;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the attributes of the version that a request names, and changes its tags and its lock. */
 final class ObjectVersions {
@@ -39,6 +42,7 @@ final class ObjectVersions {
 
     /** Changes a version, and returns the headers that name it. */
     Headers change(Request request, VersionSelector version, VersionChange change) throws RequestException {
+        ExpectedAttributes expected = expected(request, version, change);
         Bucket bucket = buckets.of(request);
         VersionCheck check = new PermittedVersion(request);
         if (request.permit() instanceof Permit.Nothing) {
@@ -46,20 +50,26 @@ final class ObjectVersions {
             objects.head(bucket, request.key(), version, check);
         }
         PutReply changed = objects.changes()
-                .change(bucket, request.key(), version, request.permit().selector(version), change, check);
+                .change(bucket, request.key(), version, request.permit().selector(version), change, check, new VersionChanges.Conditions(false, expected));
         Headers.Builder response = new Headers.Builder();
         VersionIds.write(bucket, changed.version(), changed.nullVersion(), response);
         return response.build();
     }
 
-    /** PreconditionFailed if the request expects another revision of the tags or the retention that it replaces. */
-    void requireRevision(Request request, VersionSelector version, VersionChange change) throws RequestException {
-        ExpectedRevision expected = ExpectedRevision.of(request.headers());
-        if (expected.isGiven() && change instanceof VersionChange.Tags) {
-            expected.require(VersionRevisions.ofTags(get(request, version).attributes()));
-        } else if (expected.isGiven() && change instanceof VersionChange.Retention) {
-            expected.require(VersionRevisions.ofRetention(get(request, version).attributes()));
+    /**
+     * The attributes that have the revision which a change of the tags or the retention expects; null if it expects none. PreconditionFailed if another
+     * revision is stored.
+     */
+    @Nullable
+    ExpectedAttributes expected(Request request, VersionSelector version, VersionChange change) throws RequestException {
+        ExpectedRevision revision = ExpectedRevision.of(request.headers());
+        boolean tags = change instanceof VersionChange.Tags;
+        if (!revision.isGiven() || !(tags || change instanceof VersionChange.Retention)) {
+            return null;
         }
+        ObjectAttributes stored = get(request, version).attributes();
+        revision.require(tags ? VersionRevisions.ofTags(stored) : VersionRevisions.ofRetention(stored));
+        return ExpectedAttributes.of(stored);
     }
 
     /** The version, and the headers that name it. */
