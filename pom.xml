@@ -24,6 +24,13 @@
     <module>metaserver</module>
     <module>dataserver</module>
     <module>gateway</module>
+    <module>deploy/config</module>
+    <module>deploy/client</module>
+    <module>deploy/backup</module>
+    <module>deploy/processes</module>
+    <module>deploy/recovery</module>
+    <module>deploy/shares</module>
+    <module>deploy/commands</module>
     <module>deploy</module>
     <module>integration-tests</module>
   </modules>
@@ -170,14 +177,52 @@
       </dependency>
       <dependency>
         <groupId>io.coffer</groupId>
-        <artifactId>coffer-common</artifactId>
+        <artifactId>coffer-common-utilities</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.coffer</groupId>
-        <artifactId>coffer-common</artifactId>
+        <artifactId>coffer-common-utilities</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-common-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-common-model</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-common-rpc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-common-rpc</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-common-backup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-common-backup</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-common-transport</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.coffer</groupId>
@@ -198,6 +243,47 @@
       <dependency>
         <groupId>io.coffer</groupId>
         <artifactId>coffer-gateway-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-deploy-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-deploy-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-deploy-backup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-deploy-processes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-deploy-processes</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-deploy-recovery</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-deploy-shares</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-deploy-commands</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -806,7 +892,7 @@
           <java>
             <includes>
               <include>*/src/*/java/**/*.java</include>
-              <include>gateway/*/src/*/java/**/*.java</include>
+              <include>*/*/src/*/java/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
@@ -1023,7 +1109,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -q -Pbench -pl common -am -DskipTests verify -Dbench=Crc: runs the JMH benchmarks whose names match. -->
+      <!-- ./mvnw -q -Pbench -pl common/utilities -am -DskipTests verify -Dbench=Crc: runs the JMH benchmarks whose names match. -->
       <id>bench</id>
       <properties>
         <bench>.*</bench>

@@ -24,7 +24,7 @@
   <dependencies>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>coffer-common</artifactId>
+      <artifactId>coffer-common-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>
@@ -32,7 +32,19 @@
     </dependency>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>coffer-common</artifactId>
+      <artifactId>coffer-common-utilities</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-common-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-common-rpc</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

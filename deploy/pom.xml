@@ -12,7 +12,7 @@
 
   <artifactId>coffer-deploy</artifactId>
   <name>Coffer deploy</name>
-  <description>The launcher: wires the servers into processes, and the command line.</description>
+  <description>The program: its entry point, its launcher and its packages. The modules in the folders below have its code, and the parent lists them, because -pl deploy must build the program.</description>
 
   <properties>
     <!-- The profiles of the Linux platforms turn the packages on. -->
@@ -26,43 +26,11 @@
   <dependencies>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>coffer-gateway-server</artifactId>
+      <artifactId>coffer-deploy-commands</artifactId>
     </dependency>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>coffer-metaserver</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.coffer</groupId>
-      <artifactId>coffer-dataserver</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>jul-to-slf4j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.coffer</groupId>
-      <artifactId>coffer-common</artifactId>
+      <artifactId>coffer-common-utilities</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -29,11 +29,17 @@
   <dependencies>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>coffer-common</artifactId>
+      <artifactId>coffer-common-rpc</artifactId>
     </dependency>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>coffer-common</artifactId>
+      <artifactId>coffer-common-utilities</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-common-model</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

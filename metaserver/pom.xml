@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>coffer-common</artifactId>
+      <artifactId>coffer-common-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
@@ -54,7 +54,25 @@
     </dependency>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>coffer-common</artifactId>
+      <artifactId>coffer-common-utilities</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-common-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-common-rpc</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-common-backup</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -8,7 +8,7 @@ import { keyText, parseKey, parsePlace } from "./src/language/paths.ts";
 
 const LOCALES = ["en-US", "en-GB", "en-IN", "de-DE", "de-AT", "de-CH", "ko-KR"].map((tag) => `${tag}-u-hc-h23`);
 
-const examples = readFileSync(new URL("../../common/src/test/resources/sizes.txt", import.meta.url), "utf8");
+const examples = readFileSync(new URL("../../common/utilities/src/test/resources/sizes.txt", import.meta.url), "utf8");
 
 test("the console reads sizes as the server does", () => {
   for (const line of examples.trim().split("\n").slice(1)) {

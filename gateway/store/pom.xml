@@ -22,6 +22,10 @@
   <dependencies>
     <dependency>
       <groupId>io.coffer</groupId>
+      <artifactId>coffer-common-transport</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
       <artifactId>coffer-gateway-core</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -1,1 +1,1 @@
-../../../src/main/resources/prometheus/coffer-rules.yml
+../../../processes/src/main/resources/prometheus/coffer-rules.yml

@@ -31,11 +31,11 @@
       <outputDirectory>systemd</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/src/main/resources/grafana</directory>
+      <directory>${project.basedir}/processes/src/main/resources/grafana</directory>
       <outputDirectory>grafana</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/src/main/resources/prometheus</directory>
+      <directory>${project.basedir}/processes/src/main/resources/prometheus</directory>
       <outputDirectory>prometheus</outputDirectory>
     </fileSet>
     <fileSet>

@@ -1,8 +1,4 @@
-/**
- * The entry point of the {@code coffer} command, and the programs that prepare its start-up cache.
- *
- * <p>May use: picocli, Jackson.
- */
+/** The entry point of the {@code coffer} command. */
 @NullMarked
 package io.coffer.deploy;
 

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /** The packages as their {@code package-info.java} describe them: a sentence, and the restricted libraries that each may use. */
 record PackageTable(SortedMap<String, Row> rows) {
     private static final Pattern PACKAGE_INFO = Pattern.compile(
-            "/\\*\\*(?<job>.*?)(?:<p>May use: (?<libraries>[^*]*)\\.\\s*)?\\*/.*?@NullMarked\\s+package io\\.coffer\\.(?<name>[a-z0-9.]+);",
+            "/\\*\\*.+?(?:<p>May use: (?<libraries>[^*]*)\\.\\s*)?\\*/.*?@NullMarked\\s+package io\\.coffer\\.(?<name>[a-z0-9.]+);",
             Pattern.DOTALL);
 
-    record Row(String job, List<String> libraries) {}
+    record Row(List<String> libraries) {}
 
     static PackageTable of(Checkout checkout) {
         SortedMap<String, Row> rows = new TreeMap<>();
@@ -24,19 +24,10 @@ record PackageTable(SortedMap<String, Row> rows) {
                 rows.put(
                         parts.group("name"),
                         new Row(
-                                markdown(parts.group("job")),
-                                libraries == null ? List.of() : List.of(libraries.split(", "))));
+                                                                libraries == null ? List.of() : List.of(libraries.split(", "))));
             }
         }
         return new PackageTable(rows);
-    }
-
-    private static String markdown(String javadoc) {
-        return javadoc.replaceAll("\\s*\\n\\s*\\*?\\s*", " ")
-                .replaceAll(" \\* *$", "")
-                .replaceAll("\\{@(?:code|link) ([^}]*)}", "`$1`")
-                .replaceAll("\\s+", " ")
-                .strip();
     }
 
     /** Full names of the packages that may use {@code library}. */
@@ -45,20 +36,5 @@ record PackageTable(SortedMap<String, Row> rows) {
                 .filter(row -> row.getValue().libraries().contains(library))
                 .map(row -> "io.coffer." + row.getKey())
                 .toArray(String[]::new);
-    }
-
-    String toPage() {
-        StringBuilder page = new StringBuilder("""
-                # Packages
-
-                `TidyTest` generates this page from the files `package-info.java`. All names begin with `io.coffer`. The last column names the restricted libraries
-                that a package may use. The [architecture](architecture.md) explains the modules.
-
-                | Package | Job | May use |
-                | --- | --- | --- |
-                """);
-        rows.forEach((name, row) ->
-                page.append("| `%s` | %s | %s |\n".formatted(name, row.job(), String.join(", ", row.libraries()))));
-        return page.toString();
     }
 }

@@ -24,7 +24,7 @@ final class RequirementsPageTest {
 
     private final Checkout checkout = Checkout.here();
 
-    private final List<Row> rows = ROW.matcher(Checkout.read(checkout.root.resolve("docs/internals/requirements.md")))
+    private final List<Row> rows = ROW.matcher(Checkout.read(checkout.root.resolve("integration-tests/requirements.md")))
             .results()
             .map(row -> new Row(
                     Integer.parseInt(row.group(1)),
@@ -51,7 +51,7 @@ final class RequirementsPageTest {
                         .collect(
                                 Collectors.groupingBy(file -> file.getFileName().toString()));
         assertThat(rows.stream().flatMap(row -> row.tests().stream()).filter(name -> !exists(name, sources)))
-                .as("tests that docs/internals/requirements.md names and the sources lack")
+                .as("tests that integration-tests/requirements.md names and the sources lack")
                 .isEmpty();
     }
 

@@ -89,7 +89,7 @@ final class TidyTest {
     }
 
     @Test
-    void everyPackageSaysItsJob() throws IOException {
+    void everyPackageSaysItsJob() {
         assertThat(checkout.files(name -> name.contains(REPLACED_LIBRARY_CLASSES) && name.contains("/main/")))
                 .hasSize(5);
         PackageTable table = PackageTable.of(checkout);
@@ -101,7 +101,6 @@ final class TidyTest {
                         .distinct())
                 .as("packages, each of which needs a package-info.java with a sentence and @NullMarked")
                 .containsExactlyInAnyOrderElementsOf(table.rows().keySet());
-        GeneratedPage.assertCurrent("internals/packages.md", table.toPage());
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
-import io.coffer.deploy.cli.RestoreCommand;
+import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;

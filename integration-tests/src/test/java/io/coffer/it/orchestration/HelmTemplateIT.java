@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The Helm chart without a Kubernetes: its refusals, and its alert rules under promtool. */
 @Tag(Suite.COUNTERPARTS)
 final class HelmTemplateIT {
-    private static final Path RULES = Path.of(CHART, "../../src/main/resources/prometheus/coffer-rules.yml");
+    private static final Path RULES = Path.of(CHART, "../../processes/src/main/resources/prometheus/coffer-rules.yml");
     private static final Path CASES = RULES.resolveSibling("coffer-rules-test.yml");
 
     @TempDir

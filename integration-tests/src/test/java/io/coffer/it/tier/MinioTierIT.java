@@ -17,7 +17,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
-import io.coffer.deploy.cli.RestoreCommand;
+import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.identity.Minio;

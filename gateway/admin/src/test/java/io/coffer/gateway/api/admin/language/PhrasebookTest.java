@@ -47,7 +47,7 @@ final class PhrasebookTest {
     void everyWordingOfAnAlarmHasAPhrase() throws IOException {
         List<String> parts = new ArrayList<>();
         for (String module :
-                List.of("common", "gateway/core", "gateway/store", "gateway/features", "gateway/admin", "deploy")) {
+                List.of("common/model", "common/backup", "gateway/core", "gateway/store", "gateway/features", "gateway/admin", "deploy/processes")) {
             try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
                 for (Path file : files.filter(
                                 one -> WORDS_ALARMS.matcher(one.toString()).find())

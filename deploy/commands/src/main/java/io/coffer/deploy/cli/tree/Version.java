@@ -1,0 +1,12 @@
+package io.coffer.deploy.cli.tree;
+
+import io.coffer.deploy.config.ProgramVersion;
+import picocli.CommandLine.IVersionProvider;
+
+/** The version of this build, as the jar's manifest tells it. */
+final class Version implements IVersionProvider {
+    @Override
+    public String[] getVersion() {
+        return new String[] {"coffer " + ProgramVersion.text()};
+    }
+}
