@@ -14,7 +14,7 @@ import { useParameter } from "./useParameter";
 /** The server's moments have microseconds, which a `Date` would lose. */
 const EXACT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{4,9}Z$/;
 
-const isMoment = (text: string) => /^\d{4}-/.test(text) && !Number.isNaN(Date.parse(text));
+const isDayOrMoment = (text: string) => /^\d{4}-/.test(text) && !Number.isNaN(Date.parse(text));
 
 const MOMENT: Notation<string> = {
   kind: "moment",
@@ -23,13 +23,13 @@ const MOMENT: Notation<string> = {
     return moment && EXACT.test(text.trim()) ? text.trim() : moment;
   },
   write: (moment) => {
-    if (isMoment(moment)) return localText(new Date(moment)).replace("T", " ").replace(/:00$/, "");
+    if (isDayOrMoment(moment)) return localText(new Date(moment)).replace("T", " ").replace(/:00$/, "");
     // An address may have a period such as "1h" in the place of a moment.
     const seconds = parseDuration(moment, locale);
     return seconds ? relativeTime(Date.now() - seconds * 1000) : moment;
   },
   explain: (moment, text) =>
-    isMoment(moment) ? (clockChangeNote(text.trim().replace(" ", "T"), new Date(moment)) ?? exactTime(moment)) : "",
+    isDayOrMoment(moment) ? (clockChangeNote(text.trim().replace(" ", "T"), new Date(moment)) ?? exactTime(moment)) : "",
   remedy: common.notMoment,
 };
 
@@ -50,7 +50,7 @@ const DAY: Notation<string> = {
   read: (text) =>
     text.includes(":") ? undefined : localText(new Date(parseMoment(text, locale))).slice(0, 10) || undefined,
   write: String,
-  explain: (day) => (isMoment(day) ? date(`${day}T12:00`) : ""),
+  explain: (day) => (isDayOrMoment(day) ? date(`${day}T12:00`) : ""),
   remedy: common.notDay,
 };
 

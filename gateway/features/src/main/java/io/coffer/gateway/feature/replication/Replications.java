@@ -97,31 +97,6 @@ public final class Replications implements Measured {
         return site.subscriptions().of(bucket).replication();
     }
 
-    /** The rules for some destinations, as S3 shows them; null if there are none. */
-    public static @Nullable ReplicationConfiguration configurationOf(
-            ReplicationRules all, Predicate<RemoteBucket> included) {
-        return configurationOf(all.configured().stream()
-                .filter(one -> included.test(one.bucket()))
-                .toList());
-    }
-
-    private static @Nullable ReplicationConfiguration configurationOf(List<ReplicationDestination> destinations) {
-        Map<RemoteBucket, List<ReplicationRule>> rules = new LinkedHashMap<>();
-        destinations.forEach(destination -> rules.put(destination.bucket(), destination.rules()));
-        return rules.isEmpty()
-                ? null
-                : new ReplicationConfiguration(destinations.getFirst().role(), rules);
-    }
-
-    /** The revision of the rules for one destination. */
-    public static String revisionOf(ReplicationDestination destination) {
-        return revisionOf(configurationOf(List.of(destination)));
-    }
-
-    private static String revisionOf(@Nullable ReplicationConfiguration configuration) {
-        return Revisions.of(configuration == null ? null : configuration.toXml());
-    }
-
     /** Replaces the whole configuration, except for the rule of a pair, and makes the sender its author. Unlike {@link #set}, which is for operators, it takes no used bucket of a shared remote. */
     public void replace(
             Bucket bucket, String role, Map<RemoteBucket, List<ReplicationRule>> rules, Request sender, ActCheck check)
@@ -200,7 +175,7 @@ public final class Replications implements Measured {
             @Nullable ActCheck check)
             throws RequestException {
         Bucket bucket = site.metadata().again(given);
-        expected.require(revisionOf(configurationOf(of(bucket), replaced)));
+        expected.require(ReplicationDocuments.revisionOf(of(bucket), replaced));
         if (wanted.isEmpty() && of(bucket).configured().isEmpty()) {
             return;
         }
@@ -380,7 +355,7 @@ public final class Replications implements Measured {
         Map<RemoteBucket, List<ReplicationRule>> wanted = destinations.stream()
                 .collect(Collectors.toMap(ReplicationDestination::bucket, ReplicationDestination::rules));
         Bucket changed = site.subscriptions().change(bucket, before -> {
-            expected.require(revisionOf(configurationOf(ReplicationRules.of(before), replaced)));
+            expected.require(ReplicationDocuments.revisionOf(ReplicationRules.of(before), replaced));
             // The rules may have grown during the trials.
             protect(check, bucket, ReplicationRules.of(before), wanted, replaced);
             int lane = before.stream().mapToInt(Subscription::lane).max().orElse(0);

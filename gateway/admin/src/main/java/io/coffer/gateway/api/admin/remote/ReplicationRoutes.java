@@ -27,6 +27,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.feature.replication.DestinationStatus;
 import io.coffer.gateway.feature.replication.FormerMirrors;
+import io.coffer.gateway.feature.replication.ReplicationDocuments;
 import io.coffer.gateway.feature.replication.Replications;
 import io.coffer.gateway.feature.replication.link.Comparison;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
@@ -215,7 +216,7 @@ public final class ReplicationRoutes {
                         status.moreFailed(),
                         FormerMirrors.reworded(status.destination().trial().warnings()),
                         status.destination().trial().unchecked(),
-                        Replications.revisionOf(status.destination())))
+                        ReplicationDocuments.revisionOf(status.destination())))
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import io.coffer.gateway.api.s3.operation.bucket.RemovableCodec;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ExpectedRevision;
 import io.coffer.gateway.core.xml.ReplicationConfiguration;
+import io.coffer.gateway.feature.replication.ReplicationDocuments;
 import io.coffer.gateway.feature.replication.ReplicationPermissions;
 import io.coffer.gateway.feature.replication.Replications;
 import java.nio.ByteBuffer;
@@ -25,7 +26,7 @@ record ReplicationCodec(Replications replications, S3Acts acts) implements Remov
 
     @Override
     public @Nullable ReplicationConfiguration find(Bucket bucket) throws RequestException {
-        return Replications.configurationOf(replications.of(bucket), to -> !to.isPaired());
+        return ReplicationDocuments.configurationOf(replications.of(bucket), to -> !to.isPaired());
     }
 
     @Override
