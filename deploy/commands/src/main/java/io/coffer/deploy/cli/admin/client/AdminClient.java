@@ -170,11 +170,6 @@ public final class AdminClient implements AutoCloseable {
                 call(method, path, parameters, JSON.writeValueAsBytes(document)), JSON.missingNode());
     }
 
-    /** An answer as the record of its route. */
-    public <T extends Record> T read(Class<T> type, JsonNode answer) throws AdminFailure {
-        return Answers.read(type, answer);
-    }
-
     /** All items of a list. */
     public ArrayNode list(Map<String, String> parameters, String... path) throws AdminFailure {
         ArrayNode all = JSON.createArrayNode();

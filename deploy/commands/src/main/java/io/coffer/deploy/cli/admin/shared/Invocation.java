@@ -165,28 +165,6 @@ public abstract class Invocation {
                         : Table.withoutTables(document, type) + tables.apply(Answers.read(type, document)));
     }
 
-    /** Prints a list: as JSON, or as a table of these members. */
-    public void print(JsonNode items, List<String> columns) {
-        write(json ? items.toString() + '\n' : Table.of(items, columns));
-    }
-
-    /** Prints a document and some of its lists: as one piece of JSON, or line by line with tables behind. */
-    public void print(JsonNode document, Map<String, List<String>> tables) {
-        if (json) {
-            print(document);
-            return;
-        }
-        ObjectNode lines = (ObjectNode) document.deepCopy();
-        tables.forEach((name, _) -> lines.remove(name));
-        StringBuilder text = new StringBuilder(Table.of(lines));
-        tables.forEach((name, columns) -> {
-            if (!document.path(name).isEmpty()) {
-                text.append('\n').append(Table.of(document.path(name), columns));
-            }
-        });
-        write(text.toString());
-    }
-
     /** Prints a line as it is. */
     public void print(String line) {
         write(line + '\n');

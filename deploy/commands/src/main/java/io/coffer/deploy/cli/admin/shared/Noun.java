@@ -65,26 +65,6 @@ public abstract class Noun implements Callable<Integer> {
         return 0;
     }
 
-    /** Prints all that there is. */
-    public final int list(String path, List<String> columns) throws AdminFailure {
-        try (AdminClient client = admin.client()) {
-            admin.print(client.list(Map.of(), path), columns);
-        }
-        return 0;
-    }
-
-    /** Prints a list that may be very long, one page at a time. */
-    public final int listPages(Map<String, ?> parameters, List<String> columns, String... path) throws AdminFailure {
-        Map<String, Object> paged = new LinkedHashMap<>(parameters);
-        paged.put("limit", AdminRequest.MAX_LIMIT);
-        PagePrinter printer = new PagePrinter(admin, columns);
-        try (AdminClient client = admin.client()) {
-            client.pages(paged, printer::print, path);
-        }
-        printer.end();
-        return 0;
-    }
-
     public final int get(String... path) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(client.get(path));

@@ -16,66 +16,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Shows documents to people: lists in columns, single ones line by line. */
+/** Shows a single document to people, line by line. {@link Columns} shows lists. */
 public final class Table {
     private static final String GAP = "  ";
 
     /** Matches the names of members that are numbers of bytes. */
     private static final Pattern BYTES = Pattern.compile("(?i)bytes(In|Out)?$");
 
-    private static final String OPTIONAL = "?";
-    private static final Set<String> BLANK = Set.of("-", "false", "0", "0 B");
-
     /** Control characters, including those that change the direction of text. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 
     private Table() {}
-
-    /** The columns that these items need, without the marks of the optional ones. */
-    static List<String> shown(JsonNode items, List<String> columns) {
-        List<String> shown = new ArrayList<>();
-        for (String column : columns) {
-            String member = column.replace(OPTIONAL, "");
-            if (member.equals(column)
-                    || items.valueStream().anyMatch(item -> !BLANK.contains(text(member, item.path(member))))) {
-                shown.add(member);
-            }
-        }
-        return shown;
-    }
-
-    /**
-     * Tables should fit into 100 columns, apart from a message at the end of a row.
-     *
-     * @param wanted names of members, in order; each is its column's heading. One that ends with a question mark is left out while it is empty, false or zero in every row
-     */
-    public static String of(JsonNode items, List<String> wanted) {
-        List<String> columns = shown(items, wanted);
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(columns.stream().map(Table::heading).toList());
-        for (JsonNode item : items) {
-            rows.add(columns.stream()
-                    .map(column -> text(column, item.path(column)))
-                    .toList());
-        }
-        int[] widths = new int[columns.size()];
-        for (List<String> row : rows) {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        }
-        StringBuilder out = new StringBuilder();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                line.append(row.get(i))
-                        .repeat(' ', widths[i] - row.get(i).length())
-                        .append(GAP);
-            }
-            out.append(line.toString().stripTrailing()).append('\n');
-        }
-        return out.toString();
-    }
 
     /** Formats each member of a document as a line. Revisions are for programs, so they are left out. */
     public static String of(JsonNode document) {
@@ -116,22 +67,6 @@ public final class Table {
             return "-";
         }
         return bytes < 0 ? bytes.toString() : DataSize.ofBytes(bytes).rounded();
-    }
-
-    /** {@code accountId} becomes {@code ACCOUNT ID}. */
-    private static String heading(String member) {
-        // "SIZE BYTES" would name a unit, but each cell has its own.
-        String name = member.replaceFirst(
-                "^(size|total|free|left|kept|lost|written|stored|scanned|rewritten|locked|copied|incoming|outgoing|quota)Bytes$",
-                "$1");
-        StringBuilder out = new StringBuilder();
-        for (int i = 0; i < name.length(); i++) {
-            if (Character.isUpperCase(name.charAt(i))) {
-                out.append(' ');
-            }
-            out.append(name.charAt(i));
-        }
-        return out.toString().toUpperCase(Locale.ROOT);
     }
 
     public static String text(String name, JsonNode value) {

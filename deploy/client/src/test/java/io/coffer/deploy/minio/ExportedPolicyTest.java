@@ -1,4 +1,4 @@
-package io.coffer.deploy.cli.minio;
+package io.coffer.deploy.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

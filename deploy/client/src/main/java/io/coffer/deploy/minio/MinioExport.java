@@ -1,4 +1,4 @@
-package io.coffer.deploy.cli.minio;
+package io.coffer.deploy.minio;
 
 import io.coffer.gateway.core.json.JsonException;
 import io.coffer.gateway.core.json.JsonReader;

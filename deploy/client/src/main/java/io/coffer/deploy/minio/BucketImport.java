@@ -1,4 +1,4 @@
-package io.coffer.deploy.cli.minio;
+package io.coffer.deploy.minio;
 
 import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.client.XmlDocuments;

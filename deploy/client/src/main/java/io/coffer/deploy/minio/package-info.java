@@ -4,6 +4,6 @@
  * <p>May use: Jackson.
  */
 @NullMarked
-package io.coffer.deploy.cli.minio;
+package io.coffer.deploy.minio;
 
 import org.jspecify.annotations.NullMarked;

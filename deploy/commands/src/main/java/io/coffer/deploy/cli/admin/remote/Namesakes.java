@@ -1,9 +1,12 @@
-package io.coffer.deploy.cli.minio;
+package io.coffer.deploy.cli.admin.remote;
 
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.client.StoreClient;
+import io.coffer.deploy.minio.ExportedPolicy;
+import io.coffer.deploy.minio.MinioExport;
+import io.coffer.deploy.minio.PolicyImport;
 import io.coffer.gateway.api.admin.account.AccountJson.ListedAccount;
 import io.coffer.gateway.api.admin.identity.EntityJson.ListedPolicy;
 import io.coffer.gateway.api.admin.identity.EntityJson.ListedUser;
