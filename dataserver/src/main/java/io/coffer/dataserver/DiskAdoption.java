@@ -74,10 +74,10 @@ public final class DiskAdoption {
                 && surroundings.ticker().nanos() - beganNanos < PATIENCE.toNanos()) {
             return Optional.empty();
         }
-        group.tell(new RegisterNode(self));
+        group.submit(new RegisterNode(self));
         List<AdoptDisks.Found> found = new ArrayList<>();
         foreign.forEach((path, identity) -> inspect(path, identity).ifPresent(found::add));
-        group.tell(new AdoptDisks(self.id(), found, empty));
+        group.submit(new AdoptDisks(self.id(), found, empty));
         return Optional.of(group.map());
     }
 

@@ -412,7 +412,7 @@ final class DataServerTest {
         Volume after = new Volume(VOLUME, 4, now.policy(), now.scheme(), now.state(), members);
         RepairEngine engine = engine(after, new RepairQueue(time));
         int marks = 7;
-        group.tell(new VolumeCommand.MarkBehind(Collections.nCopies(marks, new MissedWrite(VOLUME, 4, 1, 2))));
+        group.execute(new VolumeCommand.MarkBehind(Collections.nCopies(marks, new MissedWrite(VOLUME, 4, 1, 2))));
         run(engine, () -> !group.commands().isEmpty());
         assertThat(group.commands()).singleElement().isInstanceOfSatisfying(MemberCaughtUp.class, told -> {
             assertThat(told)

@@ -91,7 +91,7 @@ final class DiskAdoptionTest {
     void fill() throws Exception {
         DataServer server = start(FORMER, "disk");
         disk = server.disks().getFirst().disk();
-        metadata.tell(new VolumeCommand.CreateVolume(
+        metadata.execute(new VolumeCommand.CreateVolume(
                 new Volume(VOLUME, 1, "replica-1", SCHEME, Volume.State.OPEN, List.of(new Member(FORMER.id(), disk)))));
         write(server, 1);
         stop();
@@ -129,7 +129,7 @@ final class DiskAdoptionTest {
     }
 
     private void down(Node node) {
-        metadata.tell(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
+        metadata.execute(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
     }
 
     private Volume volume() {
@@ -193,7 +193,7 @@ final class DiskAdoptionTest {
         assertThat(DiskIdentity.decode(Files.readAllBytes(root.resolve("disk/identity")))
                         .node())
                 .isEqualTo(NEW.id());
-        metadata.tell(new NodeCommand.RemoveNode(FORMER.id()));
+        metadata.execute(new NodeCommand.RemoveNode(FORMER.id()));
         assertThat(metadata.map().disks()).containsOnlyKeys(disk);
     }
 
@@ -219,7 +219,7 @@ final class DiskAdoptionTest {
         assertThat(server.disks()).extracting(DiskStatus::path).containsExactly("empty");
         assertThat(server.unavailable().getFirst().reason()).contains("may be a copy");
         assertThat(server.metrics().value("coffer.disks.unopened")).isOne();
-        assertThatThrownBy(() -> group.tell(new NodeCommand.ReassignDisk(disk, NEW.id())))
+        assertThatThrownBy(() -> group.submit(new NodeCommand.ReassignDisk(disk, NEW.id())))
                 .hasMessageContaining("NODE_IN_USE");
 
         down(FORMER);
@@ -240,7 +240,7 @@ final class DiskAdoptionTest {
         assertThat(server.disks()).isEmpty();
         assertThat(server.unavailable().getFirst().reason()).contains("coffer admin disk adopt " + disk);
 
-        metadata.tell(new NodeCommand.ReassignDisk(disk, NEW.id()));
+        metadata.execute(new NodeCommand.ReassignDisk(disk, NEW.id()));
         look(server, NEW);
         assertServes(server, NEW);
         assertThat(member().isBehindFromTheStart()).isTrue();
@@ -270,15 +270,15 @@ final class DiskAdoptionTest {
         start(NEW, "own");
         stop();
         down(FORMER);
-        metadata.tell(new NodeCommand.AdoptDisks(
+        metadata.execute(new NodeCommand.AdoptDisks(
                 NEW.id(), List.of(new NodeCommand.AdoptDisks.Found(disk, FORMER.id(), "disk", 1000)), List.of()));
         DataServer server = start(NEW, "own", "disk");
         look(server, NEW);
         assertThat(server.disks()).hasSize(1);
 
-        metadata.tell(new NodeCommand.ReassignDisk(disk, NEW.id()));
+        metadata.execute(new NodeCommand.ReassignDisk(disk, NEW.id()));
         look(server, NEW);
-        metadata.tell(new NodeCommand.ReassignDisk(disk, NEW.id()));
+        metadata.execute(new NodeCommand.ReassignDisk(disk, NEW.id()));
         assertServes(server, NEW);
         assertThat(server.unavailable()).isEmpty();
     }
@@ -317,7 +317,7 @@ final class DiskAdoptionTest {
         assertThat(refused.disks()).isEmpty();
         assertThat(refused.unavailable().getFirst().reason()).contains("coffer admin disk adopt " + disk);
 
-        group.tell(new NodeCommand.ReassignDisk(disk, NEW.id()));
+        group.submit(new NodeCommand.ReassignDisk(disk, NEW.id()));
 
         assertServes(start(NEW, "disk"), NEW);
     }

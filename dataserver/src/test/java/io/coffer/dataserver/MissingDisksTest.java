@@ -209,15 +209,15 @@ final class MissingDisksTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aReplacementGetsTheClassOfItsPredecessor(boolean isForgottenMeanwhile) throws Exception {
-        known.tell(new NodeCommand.SetDiskClass(lost, FLASH));
+        known.execute(new NodeCommand.SetDiskClass(lost, FLASH));
         mounted.put("/b", new CrashableFileSystem());
         server = open();
         MissingDisks missing = missing();
         if (isForgottenMeanwhile) {
             missing.look();
-            known.tell(new NodeCommand.RemoveDisk(lost));
+            known.execute(new NodeCommand.RemoveDisk(lost));
         } else {
-            known.tell(new RegisterDisk(new Disk(lost, NODE, "", Disk.State.FAILED, 100, 50), 0));
+            known.execute(new RegisterDisk(new Disk(lost, NODE, "", Disk.State.FAILED, 100, 50), 0));
         }
         missing.look();
         assertThat(classOfNewest()).isEqualTo(FLASH);

@@ -74,15 +74,15 @@ public final class HardDiskRack implements AutoCloseable {
         this.policy = policy;
         metadata = new MemoryMetadata(simulation).upgraded();
         group = new SystemGroup(metadata, simulation, simulation.random());
-        metadata.tell(new ClusterCommand.InitializeCluster(CLUSTER));
-        metadata.tell(new AccountCommand.CreateAccount(OWNER, "0".repeat(64), "root", "", true));
+        metadata.execute(new ClusterCommand.InitializeCluster(CLUSTER));
+        metadata.execute(new AccountCommand.CreateAccount(OWNER, "0".repeat(64), "root", "", true));
         bucket = metadata.given().bucket("bucket", OWNER);
         for (int i = 0; i < hostCount; i++) {
             addHost(disksPerHost);
         }
         for (VolumeKind kind : ProtectionPolicy.builtIn(policy).orElseThrow().kinds()) {
             VolumePlan.missing(metadata.map(), kind, Integer.MAX_VALUE)
-                    .forEach(volume -> metadata.tell(new VolumeCommand.CreateVolume(volume)));
+                    .forEach(volume -> metadata.execute(new VolumeCommand.CreateVolume(volume)));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.coffer.it;
 
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import java.util.Iterator;
@@ -13,7 +13,8 @@ public record EnrolledDevice(Store store, String serial, Iterator<JsonNode> code
     public static EnrolledDevice of(Store store) {
         JsonNode pending = JsonMapper.shared()
                 .readTree(store.admin("POST", "/v1/second-factor").send().text());
-        String code = new Seed(pending.required("seed").asString()).code(System.currentTimeMillis() / Seed.STEP_MILLIS);
+        String code = new TotpSecret(pending.required("seed").asString())
+                .code(System.currentTimeMillis() / TotpSecret.STEP_MILLIS);
         JsonNode enabled = JsonMapper.shared()
                 .readTree(store.admin("POST", "/v1/second-factor/enable")
                         .body("{\"code\": \"" + code + "\"}")

@@ -162,7 +162,7 @@ class ErasureCodingPageIT {
                 .split(" ", 2)[0];
         KnownObjects loaded;
         try (MixedLoad load = new MixedLoad(store, store.newBucket())) {
-            tell(emptied, "drain");
+            run(emptied, "drain");
             await(
                     "a member is being filled",
                     () -> assertThat(AdminInterface.list(cluster.admin(0), "volumes")
@@ -170,7 +170,7 @@ class ErasureCodingPageIT {
                             .contains(added));
             cluster.kill(emptied);
             awaitNodesDown(1);
-            tell(emptied, "lost");
+            run(emptied, "lost");
             for (int i = 0; i < 2; i++) {
                 say("kill " + flapping);
                 cluster.kill(flapping);
@@ -189,7 +189,7 @@ class ErasureCodingPageIT {
         CofferCommand.run(Map.of("COFFER_ADMIN", cluster.admin(0).toString()), "admin", "verify");
     }
 
-    private void tell(String node, String what) {
+    private void run(String node, String what) {
         assertThat(store.admin("POST", "/v1/nodes/" + node + "/" + what).send().status())
                 .isEqualTo(204);
     }

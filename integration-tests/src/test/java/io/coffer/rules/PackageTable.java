@@ -21,10 +21,7 @@ record PackageTable(SortedMap<String, Row> rows) {
             Matcher parts = PACKAGE_INFO.matcher(Checkout.read(info));
             if (parts.find()) {
                 String libraries = parts.group("libraries");
-                rows.put(
-                        parts.group("name"),
-                        new Row(
-                                                                libraries == null ? List.of() : List.of(libraries.split(", "))));
+                rows.put(parts.group("name"), new Row(libraries == null ? List.of() : List.of(libraries.split(", "))));
             }
         }
         return new PackageTable(rows);

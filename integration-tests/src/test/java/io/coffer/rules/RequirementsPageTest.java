@@ -24,7 +24,8 @@ final class RequirementsPageTest {
 
     private final Checkout checkout = Checkout.here();
 
-    private final List<Row> rows = ROW.matcher(Checkout.read(checkout.root.resolve("integration-tests/requirements.md")))
+    private final List<Row> rows = ROW.matcher(
+                    Checkout.read(checkout.root.resolve("integration-tests/requirements.md")))
             .results()
             .map(row -> new Row(
                     Integer.parseInt(row.group(1)),

@@ -2,8 +2,6 @@ package io.coffer.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.suite.GeneratedPage;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

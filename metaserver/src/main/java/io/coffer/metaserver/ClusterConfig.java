@@ -9,13 +9,13 @@ import java.util.List;
  * A metaserver's configuration as a member of a cluster.
  *
  * @param self as it puts itself on the cluster map: a metaserver with the addresses at which others reach it
- * @param seeds {@code host:port} of some metaservers; none for the first
+ * @param contacts {@code host:port} of some metaservers; none for the first
  * @param versions the cluster versions that this server knows
  */
 public record ClusterConfig(
-        Node self, List<String> seeds, ClusterBackground.Settings background, KnownVersions versions) {
+        Node self, List<String> contacts, ClusterBackground.Settings background, KnownVersions versions) {
     public ClusterConfig {
-        seeds = List.copyOf(seeds);
+        contacts = List.copyOf(contacts);
         if (self.role() != Node.Role.METASERVER
                 || self.address().isEmpty()
                 || self.peerAddress().isEmpty()) {
@@ -23,7 +23,7 @@ public record ClusterConfig(
         }
     }
 
-    public ClusterConfig(Node self, List<String> seeds, ClusterBackground.Settings background) {
-        this(self, seeds, background, KnownVersions.OWN);
+    public ClusterConfig(Node self, List<String> contacts, ClusterBackground.Settings background) {
+        this(self, contacts, background, KnownVersions.OWN);
     }
 }

@@ -103,7 +103,7 @@ final class ClusterMember implements Closeable, Measured {
     private final CloseStack opened = new CloseStack();
 
     /** The dependencies of a member. */
-    record Parts(
+    record Dependencies(
             MetaServerIdentity identity,
             ClusterConfig config,
             RaftNode raft,
@@ -125,25 +125,26 @@ final class ClusterMember implements Closeable, Measured {
 
     private volatile @Nullable HeartbeatSender sender;
 
-    private ClusterMember(Parts parts) {
-        this.identity = parts.identity();
-        this.config = parts.config();
-        this.raft = parts.raft();
-        this.clock = parts.clock();
-        this.random = parts.random();
-        List<String> seeds = new ArrayList<>(config.seeds());
-        if (!seeds.contains(config.self().address())) {
-            seeds.add(config.self().address());
+    private ClusterMember(Dependencies dependencies) {
+        this.identity = dependencies.identity();
+        this.config = dependencies.config();
+        this.raft = dependencies.raft();
+        this.clock = dependencies.clock();
+        this.random = dependencies.random();
+        List<String> contacts = new ArrayList<>(config.contacts());
+        if (!contacts.contains(config.self().address())) {
+            contacts.add(config.self().address());
         }
         this.remote = new RemoteMetadataClient(
-                parts.connector(), seeds, RemoteMetadataClient.Settings.DEFAULT, parts.ticker());
-        this.client = new ShortcutMetadataClient(parts.members(), parts.local(), remote);
-        this.heartbeats = new Heartbeats(parts.ticker(), clock);
+                dependencies.connector(), contacts, RemoteMetadataClient.Settings.DEFAULT, dependencies.ticker());
+        this.client = new ShortcutMetadataClient(dependencies.members(), dependencies.local(), remote);
+        this.heartbeats = new Heartbeats(dependencies.ticker(), clock);
         // Platform threads, because a cut reads this server's logs.
         Executor cutting =
                 new ElasticPool(new NamedThreads("log-cut"), ElasticPool.UNBOUNDED, 0, Duration.ofSeconds(30));
         this.cuts = new LogCuts(this::logSources, cutting, Ticker.SYSTEM, clock);
-        this.images = new ClusterImages(identity.node(), parts.images(), cuts, remote, clock, parts.random());
+        this.images =
+                new ClusterImages(identity.node(), dependencies.images(), cuts, remote, clock, dependencies.random());
         opened.add(remote);
     }
 
@@ -155,16 +156,16 @@ final class ClusterMember implements Closeable, Measured {
      * @param founded called when the cluster is founded, for good
      */
     static ClusterMember start(
-            Parts parts,
+            Dependencies dependencies,
             ServerBuilder<?> builder,
             Function<MetadataClient, List<BindableService>> more,
             Consumer<String> removed,
             boolean founding,
             Runnable founded)
             throws IOException {
-        ClusterMember member = new ClusterMember(parts);
+        ClusterMember member = new ClusterMember(dependencies);
         try {
-            member.open(parts, builder, more.apply(member.client), removed, founding);
+            member.open(dependencies, builder, more.apply(member.client), removed, founding);
             Thread registration =
                     Thread.ofVirtual().name("registration").start(() -> member.register(founding ? founded : null));
             member.opened.add(registration::interrupt);
@@ -176,39 +177,40 @@ final class ClusterMember implements Closeable, Measured {
     }
 
     private void open(
-            Parts parts,
+            Dependencies dependencies,
             ServerBuilder<?> builder,
             List<BindableService> more,
             Consumer<String> removed,
             boolean founding)
             throws IOException {
         Node self = config.self();
-        Neighbours neighbours = new Neighbours(self.id(), parts.ticker());
+        Neighbours neighbours = new Neighbours(self.id(), dependencies.ticker());
         boolean isRestart = !founding && !raft.groups().isEmpty();
-        long settledNanos = parts.ticker().nanos() + (isRestart ? SETTLING.toNanos() : 0);
+        long settledNanos = dependencies.ticker().nanos() + (isRestart ? SETTLING.toNanos() : 0);
         // A group that is short of room needs a leader without room at once.
         BooleanSupplier isShunned = () -> neighbours.isShunned()
-                || parts.ticker().nanos() - settledNanos < 0 && !parts.space().isTight();
+                || dependencies.ticker().nanos() - settledNanos < 0
+                        && !dependencies.space().isTight();
         GroupHost here = new LocalGroupHost(
-                raft, parts.members(), parts.space(), new Peer(self.id(), self.peerAddress()), isShunned);
+                raft, dependencies.members(), dependencies.space(), new Peer(self.id(), self.peerAddress()), isShunned);
         List<BindableService> services = new ArrayList<>(more);
         MetadataRpc metadata = new MetadataRpc(
-                parts.local(),
+                dependencies.local(),
                 raft::group,
-                parts.queries(),
-                parts.feed(),
+                dependencies.queries(),
+                dependencies.feed(),
                 remote.watch()::current,
-                (heartbeat, carried) -> heard(parts, heartbeat, carried));
+                (heartbeat, carried) -> heard(dependencies, heartbeat, carried));
         services.add(metadata);
         services.add(new GroupsRpc(here, neighbours));
-        services.add(new ImagesRpc(parts.images()));
+        services.add(new ImagesRpc(dependencies.images()));
         services.add(new LogsRpc(new LocalLogs(raft)));
         RelayRpc relay = new RelayRpc();
         services.add(relay);
         opened.add(MetadataEndpoint.open(builder, services));
         opened.add(relay);
         opened.add(metadata);
-        opened.add(parts.feed());
+        opened.add(dependencies.feed());
         opened.add(this::handOver);
         HeartbeatSender own = HeartbeatSender.start(
                 remote, millis -> new Heartbeat(self.id(), List.of(), millis, config.versions()), clock, removed);
@@ -217,14 +219,14 @@ final class ClusterMember implements Closeable, Measured {
         GroupHost.All hosts = node ->
                 node.id().equals(self.id()) ? here : new RemoteGroupHost(() -> remote.channel(node.id()), node.label());
         ClusterBackground background = ClusterBackground.start(
-                parts.scheduler(),
+                dependencies.scheduler(),
                 client,
                 groups(),
                 hosts,
                 here,
                 heartbeats,
                 clock,
-                parts.ticker(),
+                dependencies.ticker(),
                 random,
                 () -> policies.get(),
                 config.background());
@@ -238,15 +240,16 @@ final class ClusterMember implements Closeable, Measured {
                 here,
                 hosts,
                 ControlThreads.POOL,
-                parts.ticker());
-        opened.add(parts.scheduler().start(reach.job()));
+                dependencies.ticker());
+        opened.add(dependencies.scheduler().start(reach.job()));
     }
 
     /**
      * Hears a node while this server leads the system group. One whose program doesn't know the cluster's version is told the same as one that was
      * removed: that ends it, also if its release has never heard of versions.
      */
-    private CompletableFuture<TimeReply> heard(Parts parts, Heartbeat heartbeat, List<Heartbeat> carried) {
+    private CompletableFuture<TimeReply> heard(
+            Dependencies dependencies, Heartbeat heartbeat, List<Heartbeat> carried) {
         int version = raft.group(GroupId.SYSTEM).map(ConsensusGroup::version).orElse(KnownVersions.FIRST);
         if (!knows(heartbeat, version)) {
             return CompletableFuture.failedFuture(new RefusedException(
@@ -260,12 +263,12 @@ final class ClusterMember implements Closeable, Measured {
                 .filter(other -> knows(other, version) && !map.removed().containsKey(other.node()))
                 .toList();
         for (Heartbeat other : accepted) {
-            parts.versions().heard(other.node(), other.versions());
+            dependencies.versions().heard(other.node(), other.versions());
             heartbeats.received(other);
         }
-        parts.versions().heard(heartbeat.node(), heartbeat.versions());
+        dependencies.versions().heard(heartbeat.node(), heartbeat.versions());
         return CompletableFuture.completedFuture(new TimeReply(
-                heartbeats.received(heartbeat), parts.feed().revision(), accepted.size() == carried.size()));
+                heartbeats.received(heartbeat), dependencies.feed().revision(), accepted.size() == carried.size()));
     }
 
     private static boolean knows(Heartbeat heartbeat, int version) {

@@ -326,7 +326,7 @@ public final class MetaServer implements Closeable, Measured {
             throws IOException {
         boolean founding = !config.groups().isEmpty() && !directory.exists(FOUNDED);
         ClusterMember member = ClusterMember.start(
-                new ClusterMember.Parts(
+                new ClusterMember.Dependencies(
                         config.identity(),
                         joined,
                         raft,

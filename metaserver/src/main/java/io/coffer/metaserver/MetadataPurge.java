@@ -110,7 +110,7 @@ final class MetadataPurge implements Step {
         if (group.isSystem()) {
             var _ = stored.rewrite(same -> same);
         } else {
-            calls.tell(group, new RaiseGroupVersion(KnownVersions.RELEASE_0_6));
+            calls.submit(group, new RaiseGroupVersion(KnownVersions.RELEASE_0_6));
         }
         raft.requestCheckpoint(group);
     }

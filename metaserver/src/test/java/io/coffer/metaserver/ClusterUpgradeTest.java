@@ -128,12 +128,12 @@ final class ClusterUpgradeTest {
                         Node.State.UP,
                         false);
                 for (Node away : List.of(dataserver, metaserver)) {
-                    MetaCluster.tell(client, GroupId.SYSTEM, new RegisterNode(away));
-                    MetaCluster.tell(client, GroupId.SYSTEM, new SetNodeState(away.id(), Node.State.DOWN));
+                    MetaCluster.execute(client, GroupId.SYSTEM, new RegisterNode(away));
+                    MetaCluster.execute(client, GroupId.SYSTEM, new SetNodeState(away.id(), Node.State.DOWN));
                 }
                 awaitRefusal(client, "the cluster stays at version " + NEWEST + ": metaserver gone is away");
 
-                MetaCluster.tell(client, GroupId.SYSTEM, new RemoveNode(metaserver.id()));
+                MetaCluster.execute(client, GroupId.SYSTEM, new RemoveNode(metaserver.id()));
                 awaitRefusal(client, "");
             }
         }
@@ -163,7 +163,7 @@ final class ClusterUpgradeTest {
                 new BucketCommand.CreateBucket("B", "b", owner, "r", "", BucketSettings.UNSET, "", true),
                 new BucketCommand.CreateBucket(
                         "b", "b t", owner, "r", "replica-1", BucketSettings.UNSET, "t", false))) {
-            assertThatThrownBy(() -> MetaCluster.tell(client, GroupId.SYSTEM, create))
+            assertThatThrownBy(() -> MetaCluster.execute(client, GroupId.SYSTEM, create))
                     .isInstanceOfSatisfying(
                             RefusedException.class,
                             e -> assertThat(e.detail()).contains("needs version " + KnownVersions.RELEASE_0_2));
@@ -210,7 +210,7 @@ final class ClusterUpgradeTest {
     /** Why the version can't rise; empty if it did. */
     private static String refusal(MetadataClient client) {
         try {
-            MetaCluster.tell(client, GroupId.SYSTEM, new RaiseClusterVersion(NEWEST));
+            MetaCluster.execute(client, GroupId.SYSTEM, new RaiseClusterVersion(NEWEST));
             return "";
         } catch (RefusedException e) {
             assertThat(e.refusal()).isEqualTo(Refusal.VERSION_TOO_LOW);

@@ -33,9 +33,9 @@ final class DamagedMemberTest {
             }
             cluster.awaitMembers(2, 0, 1, 2);
             try (RemoteMetadataClient client = cluster.client()) {
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
                 for (int i = 0; i < KEYS; i++) {
-                    MetaCluster.tell(client, GROUP, Servers.put("key-" + i, body(i), WriteCondition.NONE));
+                    MetaCluster.execute(client, GROUP, Servers.put("key-" + i, body(i), WriteCondition.NONE));
                 }
 
                 // A client's read meets the damage on the leader.

@@ -83,22 +83,22 @@ final class GroupSplitTest {
         }
         cluster.awaitMembers(2, 0, 1, 2);
         client = cluster.client();
-        MetaCluster.tell(client, Servers.GROUP, new RaiseGroupVersion(KnownVersions.OWN.newest()));
-        MetaCluster.tell(
+        MetaCluster.execute(client, Servers.GROUP, new RaiseGroupVersion(KnownVersions.OWN.newest()));
+        MetaCluster.execute(
                 client,
                 GroupId.SYSTEM,
                 new AccountCommand.CreateAccount(TestGroup.OWNER, "1".repeat(64), "owner", "", false));
-        Bucket bucket = MetaCluster.tell(
+        Bucket bucket = MetaCluster.execute(
                         client,
                         GroupId.SYSTEM,
                         TestValues.createBucket(
                                 "photos", "photos", TestGroup.OWNER, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
-        MetaCluster.tell(
+        MetaCluster.execute(
                 client,
                 Servers.GROUP,
                 TestValues.openPartition(bucket.id(), bucket.partitions().getFirst()));
-        MetaCluster.tell(client, GroupId.SYSTEM, new BucketCommand.ActivateBucket(bucket.id()));
+        MetaCluster.execute(client, GroupId.SYSTEM, new BucketCommand.ActivateBucket(bucket.id()));
     }
 
     @AfterEach
@@ -198,7 +198,7 @@ final class GroupSplitTest {
                     cluster.directory((leader + i) % 3).resolve(name).resolve("obstacle"));
         }
         write();
-        MetaCluster.tell(
+        MetaCluster.execute(
                 client,
                 Servers.GROUP,
                 new SplitCommand.BeginCut(ref(bucket(), bucket().partitions().getFirst()), "8"));
@@ -224,7 +224,7 @@ final class GroupSplitTest {
         for (int groups = 2; groups <= 5; groups++) {
             write();
             Partition first = bucket().partitions().getFirst();
-            MetaCluster.tell(
+            MetaCluster.execute(
                     client,
                     first.group(),
                     new SplitCommand.BeginCut(ref(bucket(), first), Integer.toString(10 - groups)));
@@ -265,7 +265,7 @@ final class GroupSplitTest {
             Rot.flip(file, kind == Rot.BLOB ? 100 : 20, 0);
         }
 
-        MetaCluster.tell(
+        MetaCluster.execute(
                 client,
                 Servers.GROUP,
                 new SplitCommand.BeginCut(ref(bucket(), bucket().partitions().getFirst()), "8"));
@@ -316,7 +316,7 @@ final class GroupSplitTest {
         String key = Integer.toHexString(Integer.reverse(keys.size() + 1));
         routed(
                 key,
-                (group, partition) -> MetaCluster.tell(
+                (group, partition) -> MetaCluster.execute(
                         client, group, Servers.put(partition, key, "etag-" + key + padding, WriteCondition.NONE)));
         keys.add(key);
     }

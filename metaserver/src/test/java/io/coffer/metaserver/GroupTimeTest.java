@@ -31,8 +31,8 @@ final class GroupTimeTest {
             cluster.awaitMembers(2, 0);
             long made;
             try (RemoteMetadataClient client = cluster.client()) {
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
-                PutReply reply = MetaCluster.tell(client, GROUP, put("k", "first", WriteCondition.NONE));
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
+                PutReply reply = MetaCluster.execute(client, GROUP, put("k", "first", WriteCondition.NONE));
                 made = reply.modifiedMillis();
                 assertThat(client.birthMillis(0)).isGreaterThanOrEqualTo(made);
                 long ahead = made + BEHIND.toMillis();

@@ -76,7 +76,7 @@ final class JoinLoad {
 
     private void run(MetaProcesses servers, RemoteMetadataClient watching, int megabytes, int perSecond)
             throws Exception {
-        MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+        MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
         fill(megabytes);
         say("the state is made");
         Thread load = Thread.ofPlatform().daemon().start(() -> load(perSecond));
@@ -135,7 +135,7 @@ final class JoinLoad {
             free.acquire();
             Thread.startVirtualThread(() -> {
                 try {
-                    MetaCluster.tell(client, GROUP, put);
+                    MetaCluster.execute(client, GROUP, put);
                 } catch (Exception e) {
                     failed.incrementAndGet();
                 } finally {

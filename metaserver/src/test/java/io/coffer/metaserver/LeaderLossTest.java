@@ -47,7 +47,7 @@ final class LeaderLossTest {
             }
             try (RemoteMetadataClient client = servers.client()) {
                 servers.awaitGroups(client);
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
                 run(servers, client);
             }
         }
@@ -166,7 +166,7 @@ final class LeaderLossTest {
         String recorded = expected == null ? null : expected.isEmpty() ? "-" : expected;
         long began = System.nanoTime();
         try {
-            PutReply reply = MetaCluster.tell(client, GROUP, put(key, etag, condition));
+            PutReply reply = MetaCluster.execute(client, GROUP, put(key, etag, condition));
             long ended = System.nanoTime();
             synchronized (history) {
                 history.wrote(etag, recorded, began, ended, reply.version().sequence());

@@ -124,7 +124,7 @@ final class LogBackupSim {
             prepare();
             for (int client = 0; client < CLIENTS; client++) {
                 String key = newKey();
-                cluster.tell(FIRST, put(client, key).apply(partitionOf(key)));
+                cluster.execute(FIRST, put(client, key).apply(partitionOf(key)));
                 rename(cluster.anyServer(), client, key);
             }
             takeImages();
@@ -145,27 +145,27 @@ final class LogBackupSim {
         private void prepare() {
             cluster.found(GroupId.SYSTEM);
             cluster.found(FIRST);
-            cluster.tell(GroupId.SYSTEM, new ClusterCommand.InitializeCluster(Servers.IDENTITY.cluster()));
-            cluster.tell(GroupId.SYSTEM, new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
-            cluster.tell(FIRST, new RaiseGroupVersion(KnownVersions.OWN.newest()));
+            cluster.execute(GroupId.SYSTEM, new ClusterCommand.InitializeCluster(Servers.IDENTITY.cluster()));
+            cluster.execute(GroupId.SYSTEM, new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
+            cluster.execute(FIRST, new RaiseGroupVersion(KnownVersions.OWN.newest()));
             for (NodeId id : members) {
                 String address = id + ":1";
-                cluster.tell(
+                cluster.execute(
                         GroupId.SYSTEM,
                         new NodeCommand.RegisterNode(new Node(
                                 id, Node.Role.METASERVER, "", "a/b/" + id, address, address, Node.State.UP, false)));
             }
-            Stream.of(GroupId.SYSTEM, FIRST).forEach(group -> cluster.tell(GroupId.SYSTEM, listing(group)));
-            cluster.tell(
+            Stream.of(GroupId.SYSTEM, FIRST).forEach(group -> cluster.execute(GroupId.SYSTEM, listing(group)));
+            cluster.execute(
                     GroupId.SYSTEM, new AccountCommand.CreateAccount(TestGroup.OWNER, "1".repeat(64), "o", "", false));
-            Bucket bucket = cluster.tell(
+            Bucket bucket = cluster.execute(
                             GroupId.SYSTEM,
                             TestValues.createBucket("b", "b", TestGroup.OWNER, "us-east-1", "", BucketSettings.UNSET))
                     .bucket();
-            cluster.tell(
+            cluster.execute(
                     FIRST,
                     TestValues.openPartition(bucket.id(), bucket.partitions().getFirst()));
-            cluster.tell(GroupId.SYSTEM, new BucketCommand.ActivateBucket(bucket.id()));
+            cluster.execute(GroupId.SYSTEM, new BucketCommand.ActivateBucket(bucket.id()));
         }
 
         private NodeCommand.SetGroup listing(GroupId group) {
@@ -444,7 +444,7 @@ final class LogBackupSim {
                 GroupId child = state.machine().forking().orElse(null);
                 if (child != null) {
                     state.setAhead(cluster.millis() - state.nowMillis());
-                    state.tell(new SplitCommand.EndFork(child, states.containsKey(child)));
+                    state.execute(new SplitCommand.EndFork(child, states.containsKey(child)));
                 }
             }
             Bucket bucket = states.get(GroupId.SYSTEM)

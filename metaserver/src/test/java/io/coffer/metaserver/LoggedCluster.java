@@ -236,7 +236,7 @@ final class LoggedCluster implements Ticker, AutoCloseable {
 
     /** Applies a command at once, to prepare the cluster. */
     @SuppressWarnings("unchecked") // a command's type parameter is the type of its reply
-    <R extends Reply> R tell(GroupId id, Command<R> command) {
+    <R extends Reply> R execute(GroupId id, Command<R> command) {
         return (R) ((Outcome.Applied) apply(id, command, nanos, nanos)).reply();
     }
 

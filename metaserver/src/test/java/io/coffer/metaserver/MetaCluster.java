@@ -292,7 +292,8 @@ final class MetaCluster implements AutoCloseable {
         throw new IllegalStateException("no answer");
     }
 
-    static <R extends Reply> R tell(MetadataClient client, GroupId group, Command<R> command) throws RefusedException {
+    static <R extends Reply> R execute(MetadataClient client, GroupId group, Command<R> command)
+            throws RefusedException {
         RequestId request = Servers.request();
         return call(() -> client.submit(group, request, command));
     }

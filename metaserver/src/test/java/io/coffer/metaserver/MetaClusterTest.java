@@ -61,7 +61,7 @@ final class MetaClusterTest {
                 changes.of(Changes.Kind.DATA).listen(data::incrementAndGet);
                 changes.of(Changes.Kind.SETTINGS).listen(settings::incrementAndGet);
 
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
                 await().atMost(Servers.PATIENCE).until(() -> data.get() > 0);
                 assertThat(settings).hasValue(0);
 
@@ -79,9 +79,9 @@ final class MetaClusterTest {
             cluster.start(0);
             cluster.awaitMembers(3, 0);
             try (RemoteMetadataClient client = cluster.client()) {
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
                 for (int i = 0; i < 100; i++) {
-                    MetaCluster.tell(client, GROUP, put("key-" + i, "etag-" + i, WriteCondition.NONE));
+                    MetaCluster.execute(client, GROUP, put("key-" + i, "etag-" + i, WriteCondition.NONE));
                 }
                 cluster.start(1);
                 cluster.start(2);
@@ -93,7 +93,7 @@ final class MetaClusterTest {
                 setMembers(client, cluster, 0, 1, 2, 3, 4);
                 cluster.awaitMembers(3, 0, 1, 2, 3, 4);
                 for (int leaving : List.of(0, 1)) {
-                    MetaCluster.tell(client, GroupId.SYSTEM, new SetNodeDraining(cluster.node(leaving), true));
+                    MetaCluster.execute(client, GroupId.SYSTEM, new SetNodeDraining(cluster.node(leaving), true));
                 }
                 setMembers(client, cluster, 2, 3, 4);
                 cluster.awaitMembers(3, 2, 3, 4);
@@ -127,7 +127,7 @@ final class MetaClusterTest {
             int written;
             try (RemoteMetadataClient client = cluster.client()) {
                 for (int i = 0; i < 3; i++) {
-                    MetaCluster.tell(client, groupOf(i), Servers.openPartitionCommand(groupOf(i)));
+                    MetaCluster.execute(client, groupOf(i), Servers.openPartitionCommand(groupOf(i)));
                 }
                 FutureTask<Integer> writer = new FutureTask<>(() -> write(client, writing));
                 Thread.startVirtualThread(writer);
@@ -136,7 +136,7 @@ final class MetaClusterTest {
                         cluster.start(i);
                     }
                     awaitSpread(cluster, client, 1, 2, 0, 1, 2, 3, 4, 5, 6);
-                    MetaCluster.tell(client, GroupId.SYSTEM, new SetNodeDraining(cluster.node(0), true));
+                    MetaCluster.execute(client, GroupId.SYSTEM, new SetNodeDraining(cluster.node(0), true));
                     awaitSpread(cluster, client, 0, 0, 0);
                     awaitSpread(cluster, client, 1, 3, 1, 2, 3, 4, 5, 6);
                 } finally {
@@ -175,7 +175,8 @@ final class MetaClusterTest {
     private static int write(RemoteMetadataClient client, AtomicBoolean writing) throws Exception {
         int written = 0;
         for (; writing.get(); written++) {
-            MetaCluster.tell(client, groupOf(written), put("key-" + written, "etag-" + written, WriteCondition.NONE));
+            MetaCluster.execute(
+                    client, groupOf(written), put("key-" + written, "etag-" + written, WriteCondition.NONE));
             Thread.sleep(10);
         }
         return written;
@@ -200,7 +201,7 @@ final class MetaClusterTest {
         ClusterMap map =
                 MetaCluster.ask(client, GroupId.SYSTEM, new GetClusterMap()).map();
         for (GroupId group : map.groups().keySet()) {
-            MetaCluster.tell(client, GroupId.SYSTEM, new SetGroup(new MetadataGroup(group, members)));
+            MetaCluster.execute(client, GroupId.SYSTEM, new SetGroup(new MetadataGroup(group, members)));
         }
     }
 
@@ -212,9 +213,9 @@ final class MetaClusterTest {
             }
             cluster.awaitMembers(2, 0, 1, 2);
             try (RemoteMetadataClient client = cluster.client()) {
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
                 for (int i = 0; i < 300; i++) {
-                    MetaCluster.tell(client, GROUP, put("key-" + i, "etag-" + i, WriteCondition.NONE));
+                    MetaCluster.execute(client, GROUP, put("key-" + i, "etag-" + i, WriteCondition.NONE));
                 }
                 for (int i = 0; i < 3; i++) {
                     cluster.server(i).checkpoint();
@@ -232,7 +233,7 @@ final class MetaClusterTest {
                                     .etag())
                             .isEqualTo("etag-" + i);
                 }
-                MetaCluster.tell(client, GROUP, put("after", "that", WriteCondition.NONE));
+                MetaCluster.execute(client, GROUP, put("after", "that", WriteCondition.NONE));
             }
         }
     }
@@ -245,9 +246,9 @@ final class MetaClusterTest {
             }
             cluster.awaitMembers(2, 0, 1, 2);
             try (RemoteMetadataClient client = cluster.client()) {
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
                 for (int i = 0; i < 50; i++) {
-                    MetaCluster.tell(client, GROUP, put("key-" + i, "etag-" + i, WriteCondition.NONE));
+                    MetaCluster.execute(client, GROUP, put("key-" + i, "etag-" + i, WriteCondition.NONE));
                 }
                 cluster.stop(1);
                 cluster.start(1, directory.resolve("new-disk"));
@@ -261,7 +262,7 @@ final class MetaClusterTest {
                                     .etag())
                             .isEqualTo("etag-" + i);
                 }
-                MetaCluster.tell(client, GROUP, put("after", "that", WriteCondition.NONE));
+                MetaCluster.execute(client, GROUP, put("after", "that", WriteCondition.NONE));
             }
         }
     }
@@ -297,7 +298,7 @@ final class MetaClusterTest {
             cluster.awaitMembers(2, 0);
             try (RemoteMetadataClient client = cluster.client()) {
                 Disk disk = new Disk(new DiskId(new UUID(2, 1)), cluster.node(0), "/d", Disk.State.HEALTHY, 100, 100);
-                MetaCluster.tell(client, GroupId.SYSTEM, new NodeCommand.RegisterDisk(disk, 1));
+                MetaCluster.execute(client, GroupId.SYSTEM, new NodeCommand.RegisterDisk(disk, 1));
                 Volume volume = new Volume(
                         new VolumeId(1),
                         1,
@@ -306,7 +307,7 @@ final class MetaClusterTest {
                         Volume.State.OPEN,
                         List.of(new Member(disk.node(), disk.id())));
                 for (int i = 0; i < 500; i++) {
-                    MetaCluster.tell(client, GroupId.SYSTEM, new VolumeCommand.CreateVolume(volume));
+                    MetaCluster.execute(client, GroupId.SYSTEM, new VolumeCommand.CreateVolume(volume));
                 }
                 await().atMost(Servers.PATIENCE)
                         .untilAsserted(() -> assertThat(MetaCluster.ask(client, GroupId.SYSTEM, new GetClusterMap())
@@ -314,7 +315,7 @@ final class MetaClusterTest {
                                 .isSameAs(client.watch().current()));
 
                 client.watch().close();
-                MetaCluster.tell(client, GroupId.SYSTEM, new VolumeCommand.CreateVolume(volume));
+                MetaCluster.execute(client, GroupId.SYSTEM, new VolumeCommand.CreateVolume(volume));
                 assertThat(MetaCluster.ask(client, GroupId.SYSTEM, new GetClusterMap())
                                 .map()
                                 .volumes())

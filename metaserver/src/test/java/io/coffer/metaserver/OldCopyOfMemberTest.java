@@ -34,14 +34,14 @@ final class OldCopyOfMemberTest {
             }
             cluster.awaitMembers(2, 0, 1, 2);
             try (RemoteMetadataClient client = cluster.client()) {
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
                 int follower = neverLeading(cluster);
                 Path copy = directory.resolve("copy");
                 cluster.stop(follower);
                 Servers.copy(cluster.directory(follower), copy);
                 cluster.start(follower);
                 for (int i = 0; i < keys; i++) {
-                    MetaCluster.tell(client, GROUP, Servers.put("key-" + i, etag(i), WriteCondition.NONE));
+                    MetaCluster.execute(client, GROUP, Servers.put("key-" + i, etag(i), WriteCondition.NONE));
                 }
                 awaitSameLogs(cluster);
                 for (int i = 0; i < 3; i++) {
@@ -54,7 +54,7 @@ final class OldCopyOfMemberTest {
                 awaitSameLogs(cluster);
                 cluster.awaitMembers(2, 0, 1, 2);
                 cluster.stop((follower + 1) % 3);
-                MetaCluster.tell(client, GROUP, Servers.put("after", "that", WriteCondition.NONE));
+                MetaCluster.execute(client, GROUP, Servers.put("after", "that", WriteCondition.NONE));
                 for (int i = 0; i < keys; i += 19) {
                     assertThat(MetaCluster.ask(client, GROUP, Servers.get("key-" + i))
                                     .version()

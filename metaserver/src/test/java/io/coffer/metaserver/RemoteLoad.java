@@ -35,9 +35,9 @@ final class RemoteLoad {
             }
             try (RemoteMetadataClient client = servers.client()) {
                 servers.awaitGroups(client);
-                MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
+                MetaCluster.execute(client, GROUP, Servers.openPartitionCommand());
                 Call put = n ->
-                        MetaCluster.tell(client, GROUP, Servers.put("key-" + n % KEYS, "etag", WriteCondition.NONE));
+                        MetaCluster.execute(client, GROUP, Servers.put("key-" + n % KEYS, "etag", WriteCondition.NONE));
                 Call get = n -> MetaCluster.ask(client, GROUP, Servers.get("key-" + n % KEYS));
                 measure("warm", put, 64, seconds, false);
                 for (int i = 0; i < KEYS; i++) {

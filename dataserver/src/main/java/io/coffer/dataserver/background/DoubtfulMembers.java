@@ -59,7 +59,7 @@ public final class DoubtfulMembers {
                         doubt.disk(),
                         volume.id().value());
                 MissedWrite all = new MissedWrite(volume.id(), volume.epoch(), index, Member.BEHIND_FROM_THE_START);
-                if (!group.tell(new MarkBehind(List.of(all))).stale().isEmpty()) {
+                if (!group.submit(new MarkBehind(List.of(all))).stale().isEmpty()) {
                     return false;
                 }
             }
@@ -73,7 +73,7 @@ public final class DoubtfulMembers {
         Disk disk = group.map().disks().get(doubt.disk());
         if (disk != null) {
             LOG.warn("disk {} may lack chunks of any volume: it is compared with the other members", doubt.disk());
-            group.tell(new RegisterDisk(disk, 0));
+            group.submit(new RegisterDisk(disk, 0));
         }
     }
 }

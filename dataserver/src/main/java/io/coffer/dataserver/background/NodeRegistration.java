@@ -68,7 +68,7 @@ public final class NodeRegistration {
      */
     public ClusterMap run(Node node)
             throws MetadataUnavailableException, RefusedException, ChunkException, InterruptedException {
-        group.tell(new RegisterNode(node));
+        group.submit(new RegisterNode(node));
         List<DiskStatus> disks = own.disks();
         for (DiskStatus status : disks) {
             add(node.id(), status);
@@ -83,7 +83,7 @@ public final class NodeRegistration {
                     && known.state() != Disk.State.FAILED
                     && disks.stream().noneMatch(status -> status.disk().equals(known.id()))) {
                 LOG.warn("disk {}, last at {}, is not there any more", known.id(), known.path());
-                group.tell(new ReportDisk(known.id(), Disk.State.FAILED, known.totalBytes(), known.freeBytes(), 0));
+                group.submit(new ReportDisk(known.id(), Disk.State.FAILED, known.totalBytes(), known.freeBytes(), 0));
             }
         }
         disks.stream()
@@ -96,7 +96,7 @@ public final class NodeRegistration {
     /** Registers a disk that has appeared since the start. Can be repeated when it failed. */
     public void add(NodeId node, DiskStatus status)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        group.tell(new RegisterDisk(status.toDisk(node), status.sequence()));
+        group.submit(new RegisterDisk(status.toDisk(node), status.sequence()));
     }
 
     private void fence(ClusterMap map, NodeId node, DiskId disk) {

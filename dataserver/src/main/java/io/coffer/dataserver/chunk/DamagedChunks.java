@@ -59,15 +59,15 @@ final class DamagedChunks {
             LOG.error("disk {}: {} at {} {}", disk.directory().path(), key, entry.place(), what);
             mark(key, entry, ChunkEntry.State.CORRUPT);
         }
-        tell(() -> listener.damaged(addresses.apply(key), what));
+        notifyListener(() -> listener.damaged(addresses.apply(key), what));
     }
 
     /** Tells the listener again of a damaged chunk. It has dropped the chunk if the disk was not a member of the volume at the time. */
     void remind(ChunkKey key) {
-        tell(() -> listener.damaged(addresses.apply(key), "was found damaged earlier"));
+        notifyListener(() -> listener.damaged(addresses.apply(key), "was found damaged earlier"));
     }
 
-    private void tell(Runnable report) {
+    private void notifyListener(Runnable report) {
         boolean full = listener.isFull();
         if (!full) {
             report.run();
@@ -109,7 +109,7 @@ final class DamagedChunks {
                 if (entry.state() == ChunkEntry.State.CORRUPT) {
                     report(key, entry, "was found damaged earlier");
                 } else if (entry.scheme().width() == 1 && isLost.test(entry)) {
-                    tell(() -> listener.missing(addresses.apply(key)));
+                    notifyListener(() -> listener.missing(addresses.apply(key)));
                 }
             });
         } catch (ChunkException e) {

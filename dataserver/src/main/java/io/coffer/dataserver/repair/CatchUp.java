@@ -172,7 +172,7 @@ final class CatchUp implements RepairStep {
         long sequence = done.sequence();
         losses.report(); // a loss during the comparison is a mark, which refuses the command
         context.group()
-                .tell(new MemberCaughtUp(
+                .submit(new MemberCaughtUp(
                         volume.id(), now.index(), volume.epoch(), done.marks(), sequence, done.sourceSetbacks()));
         // After a restart every member is compared, and nearly all of them lack nothing.
         LOG.atLevel(now.copiedBytes() > 0 && !volume.isOnTrack(now.index()) ? Level.INFO : Level.DEBUG)

@@ -94,7 +94,10 @@ final class ChunkRepair {
         MissedWrite missed = new MissedWrite(
                 volume.id(), volume.epoch(), chunk.index(), chunk.extent().birthMillis());
         try {
-            return context.group().tell(new MarkBehind(List.of(missed))).stale().isEmpty();
+            return context.group()
+                    .submit(new MarkBehind(List.of(missed)))
+                    .stale()
+                    .isEmpty();
         } catch (MetadataUnavailableException | RefusedException e) {
             LOG.debug("cannot record that extent {} is missing, and will retry: {}", chunk.extent(), e.getMessage());
         } catch (InterruptedException e) {

@@ -21,7 +21,7 @@ public final class RepairThreads implements AutoCloseable {
     private static final Duration LOOKS = Duration.ofSeconds(1);
     private static final Duration AFTER_A_BUG = Duration.ofSeconds(10);
 
-    private final List<Lane> lanes;
+    private final List<Worker> workers;
     private final Threads threads;
     private final Semaphore news = new Semaphore(0);
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -29,7 +29,7 @@ public final class RepairThreads implements AutoCloseable {
     private final Thread watcher;
 
     private RepairThreads(List<RepairStep> steps, Signal urgent, Threads threads) {
-        this.lanes = steps.stream().map(Lane::new).toList();
+        this.workers = steps.stream().map(Worker::new).toList();
         this.threads = threads;
         this.listening = urgent.listen(news::release);
         this.watcher = threads.unstarted("repair", this::watch);
@@ -45,7 +45,7 @@ public final class RepairThreads implements AutoCloseable {
     private void watch() {
         try {
             while (closing.getCount() > 0) {
-                lanes.forEach(Lane::startIfNeeded);
+                workers.forEach(Worker::startIfNeeded);
                 if (news.tryAcquire(LOOKS.toNanos(), TimeUnit.NANOSECONDS)) {
                     news.drainPermits();
                 }
@@ -55,14 +55,14 @@ public final class RepairThreads implements AutoCloseable {
         }
     }
 
-    private final class Lane {
+    private final class Worker {
         private final RepairStep step;
         private @Nullable Thread thread;
 
-        /** The step belongs to the lane's thread while this is set, and otherwise to the watcher. */
+        /** The step belongs to the worker's thread while this is set, and otherwise to the watcher. */
         private volatile boolean running;
 
-        Lane(RepairStep step) {
+        Worker(RepairStep step) {
             this.step = step;
         }
 
@@ -90,7 +90,7 @@ public final class RepairThreads implements AutoCloseable {
                 // closed
             } finally {
                 running = false;
-                // The watcher has skipped this lane for any work that was announced since the last question.
+                // The watcher has skipped this worker for any work that was announced since the last question.
                 news.release();
             }
         }
@@ -123,8 +123,8 @@ public final class RepairThreads implements AutoCloseable {
         listening.close();
         closing.countDown();
         end(watcher);
-        for (Lane lane : lanes) {
-            end(lane.thread);
+        for (Worker worker : workers) {
+            end(worker.thread);
         }
     }
 

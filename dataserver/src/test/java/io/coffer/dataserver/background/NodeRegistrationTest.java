@@ -58,7 +58,7 @@ final class NodeRegistrationTest {
 
     private void startFromAnImageThatLacksOneCommit() throws Exception {
         long sequence = own.disk.status().sequence();
-        metadata.tell(new NodeCommand.ReportDisk(own.id(), Disk.State.HEALTHY, 1, 1, sequence + 1));
+        metadata.execute(new NodeCommand.ReportDisk(own.id(), Disk.State.HEALTHY, 1, 1, sequence + 1));
         registration.learnEpochs(NODE.id());
     }
 

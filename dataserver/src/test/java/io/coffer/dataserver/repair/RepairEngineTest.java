@@ -165,7 +165,7 @@ final class RepairEngineTest extends RepairFixture {
             runOneAttempt(engine);
             assertThat(caughtUp()).isEmpty();
 
-            metadata.tell(new SetNodeState(away.node(), Node.State.LOST));
+            metadata.execute(new SetNodeState(away.node(), Node.State.LOST));
             runUntil(engine, () -> !caughtUp().isEmpty());
         }
     }
@@ -230,7 +230,7 @@ final class RepairEngineTest extends RepairFixture {
     @Test
     void aSlotThatMovesIsNotCompleteWhenItsPreviousDiskLosesASegment() throws Exception {
         put(here, 1, 1);
-        metadata.tell(new ReportDisk(here.id(), Disk.State.HEALTHY, 1, 1, 1));
+        metadata.execute(new ReportDisk(here.id(), Disk.State.HEALTHY, 1, 1, 1));
         Member successor =
                 new Member(THERE, new DiskId(new UUID(9, 1)), Member.BEHIND_FROM_THE_START, mine().location(), true);
         add(1, successor);
@@ -269,7 +269,7 @@ final class RepairEngineTest extends RepairFixture {
         add(1, mine().behindSince(5));
         RepairEngine engine = engine();
         engine.steps().getFirst().step(); // lists the other one, which is an old image by now
-        metadata.tell(new RegisterDisk(metadata.map().disks().get(there.id()), 0));
+        metadata.execute(new RegisterDisk(metadata.map().disks().get(there.id()), 0));
         put(there, 1, 7);
         runUntil(engine, () -> onTheMap(1).isCurrent());
         assertIsHere(1, 7);
@@ -280,10 +280,10 @@ final class RepairEngineTest extends RepairFixture {
         add(1, mine().behindSince(5));
         RepairEngine engine = engine();
         engine.steps().getFirst().step(); // lists the other one, which is an old image by now
-        metadata.tell(new RegisterDisk(metadata.map().disks().get(there.id()), 0));
+        metadata.execute(new RegisterDisk(metadata.map().disks().get(there.id()), 0));
         put(there, 1, 7);
         long marks = metadata.ask(new GetMemberMarks(new VolumeId(1), 1)).marks();
-        metadata.tell(TestValues.memberCaughtUp(new VolumeId(1), 1, OpenStore.EPOCH, marks, 1));
+        metadata.execute(TestValues.memberCaughtUp(new VolumeId(1), 1, OpenStore.EPOCH, marks, 1));
         runUntil(engine, () -> onTheMap(1).isCurrent());
         assertIsHere(1, 7);
     }

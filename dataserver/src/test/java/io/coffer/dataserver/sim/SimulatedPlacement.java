@@ -39,7 +39,7 @@ final class SimulatedPlacement {
     void see(NodeId node, Node.State state) {
         Node known = map().nodes().get(node);
         if (known != null && known.state() != state) {
-            metadata.tell(new NodeCommand.SetNodeState(node, state));
+            metadata.execute(new NodeCommand.SetNodeState(node, state));
         }
     }
 
@@ -80,7 +80,7 @@ final class SimulatedPlacement {
                 movedTwice.add(new Slot(volume.id(), index));
             }
             members.set(index, new Member(disk.node(), disk.id()));
-            metadata.tell(new VolumeCommand.UpdateVolume(
+            metadata.execute(new VolumeCommand.UpdateVolume(
                     new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members),
                     volume.epoch()));
         }
@@ -109,7 +109,7 @@ final class SimulatedPlacement {
     void giveUpDisks(NodeId node) {
         for (Disk disk : map().disks().values()) {
             if (disk.node().equals(node) && !disk.path().isEmpty()) {
-                metadata.tell(new RegisterDisk(new Disk(disk.id(), node, "", Disk.State.FAILED, 0, 0), 0));
+                metadata.execute(new RegisterDisk(new Disk(disk.id(), node, "", Disk.State.FAILED, 0, 0), 0));
             }
         }
     }

@@ -35,7 +35,8 @@ final class LauncherBuildTest {
         for (String name : List.of("coffer", ".mvn/newer", "deploy/src/main/launcher/memory.sh")) {
             write(name, Files.readString(Path.of("..", name)));
         }
-        for (String module : List.of(".", "proto", "common/model", "metaserver", "dataserver", "gateway/s3", "deploy")) {
+        for (String module :
+                List.of(".", "proto", "common/model", "metaserver", "dataserver", "gateway/s3", "deploy")) {
             write(module + "/pom.xml", "");
             write(module + "/src/main/java/Source.java", "");
         }

@@ -64,11 +64,11 @@ final class AccessLayer {
     final WorkRights work;
     final Issuers issuers;
 
-    AccessLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store) {
-        InstantSource clock = parts.clock();
+    AccessLayer(Gateway.Settings settings, Gateway.Dependencies dependencies, StoreLayer store) {
+        InstantSource clock = dependencies.clock();
         MetadataService metadata = store.metadata;
-        audit = parts.audit().and(new RefusalLog(clock));
-        profiles = new Profiles(metadata, store.documents, parts.sealer().sealer(), settings.switches(), clock);
+        audit = dependencies.audit().and(new RefusalLog(clock));
+        profiles = new Profiles(metadata, store.documents, dependencies.sealer().sealer(), settings.switches(), clock);
         profileChanges = new ProfileChanges(metadata, profiles, store.bucketService);
         newBuckets = new NewBuckets(metadata, profiles, settings.locks().longestWindow());
         hosts = new Hosts(profiles, settings.s3().baseDomains());
@@ -77,19 +77,24 @@ final class AccessLayer {
         shares = FairShares.of(settings.s3().maxConnections(), store.buckets::tenantOf);
 
         acls = new AccessLists(metadata, store.documents, new KnownAccounts(metadata), new PublicAccess(facts));
-        encryption = new ObjectEncryption(store.keys, settings.encryption().customerKeys(), parts.secrets());
-        safeguards = new Safeguards(new Safeguards.Parts(
-                metadata, parts.sealer().sealer(), audit, settings.locks().rescueKey(), clock, parts.secrets()));
+        encryption = new ObjectEncryption(store.keys, settings.encryption().customerKeys(), dependencies.secrets());
+        safeguards = new Safeguards(new Safeguards.Dependencies(
+                metadata,
+                dependencies.sealer().sealer(),
+                audit,
+                settings.locks().rescueKey(),
+                clock,
+                dependencies.secrets()));
         authorizer = new Authorizer(facts, shares, safeguards);
-        credentials = new ClusterCredentials(metadata, parts.sealer(), clock);
+        credentials = new ClusterCredentials(metadata, dependencies.sealer(), clock);
         signers = new FlatRights(credentials, profiles);
         identities = Identities.of(
                 metadata,
                 credentials,
-                parts.sealer(),
+                dependencies.sealer(),
                 profiles,
                 clock,
-                parts.secrets(),
+                dependencies.secrets(),
                 shares,
                 safeguards,
                 new NamedPrincipals(metadata, store.bucketService, store.documents));
@@ -98,16 +103,23 @@ final class AccessLayer {
                         "coffer.second.factor.wrong.codes",
                         "One-time codes and recovery codes that were wrong or used before",
                         identities.factors().devices()::wrongCodes);
-        federation = new Federation(parts.federation(), parts.outbound(), identities, audit, clock);
+        federation = new Federation(dependencies.federation(), dependencies.outbound(), identities, audit, clock);
         browsers = new BrowserSessions(
-                settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());
+                settings.console(),
+                metadata,
+                signers,
+                identities.passwords(),
+                dependencies.sealer(),
+                clock,
+                dependencies.secrets());
         addresses = new ClientAddresses(settings.console(), settings.s3().baseDomains(), hosts::sharedName);
-        accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
-        rootPairs = new RootPairs(metadata, parts.sealer());
+        accounts = new AccountKeys(metadata, dependencies.sealer(), dependencies.secrets());
+        rootPairs = new RootPairs(metadata, dependencies.sealer());
 
-        cloud = new KeystoneLogins(parts.federation(), parts.outbound(), identities, accounts, audit, clock);
+        cloud = new KeystoneLogins(
+                dependencies.federation(), dependencies.outbound(), identities, accounts, audit, clock);
         issuers = new Issuers(metadata, identities, clock);
-        work = new WorkAuthorizer(new WorkAuthorizer.Parts(
+        work = new WorkAuthorizer(new WorkAuthorizer.Dependencies(
                 metadata, credentials, cloud.behind(signers), authorizer, facts, profiles, store.keys, clock));
     }
 }

@@ -37,9 +37,9 @@ import io.coffer.gateway.api.admin.remote.ReplicationRoutes;
 import io.coffer.gateway.api.admin.remote.ResidencyRoutes;
 import io.coffer.gateway.api.admin.renewal.ReencryptionRoutes;
 import io.coffer.gateway.api.admin.renewal.RenewalRoutes;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.OpenApi;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.safeguard.ApprovalRoutes;
@@ -73,7 +73,7 @@ final class AdminRoutes {
 
     static List<Route> of(
             Gateway.Settings settings,
-            Gateway.Parts parts,
+            Gateway.Dependencies dependencies,
             StoreLayer store,
             AccessLayer access,
             FeatureLayer features,
@@ -81,7 +81,7 @@ final class AdminRoutes {
             S3Bridge bridge,
             ExposedSecrets exposed,
             ActionCatalog actions) {
-        AdminParts admin = new AdminParts(
+        AdminDependencies admin = new AdminDependencies(
                 store.metadata,
                 store.bucketService,
                 store.protections,
@@ -91,9 +91,9 @@ final class AdminRoutes {
                 access.facts,
                 access.profiles,
                 access.profileChanges,
-                parts.clock(),
-                parts.secrets());
-        DeliveryParts delivery = new DeliveryParts(
+                dependencies.clock(),
+                dependencies.secrets());
+        DeliveryDependencies delivery = new DeliveryDependencies(
                 features.stored,
                 features.archives,
                 features.deliveryAccess,
@@ -101,10 +101,10 @@ final class AdminRoutes {
                 store.documents,
                 access.authorizer,
                 access.issuers,
-                parts.outbound(),
-                parts.sealer().sealer());
+                dependencies.outbound(),
+                dependencies.sealer().sealer());
         ClusterRoutes.OwnProcess own = new ClusterRoutes.OwnProcess(
-                settings.version(), store.readiness, parts.copied(), parts.authority(), authenticator);
+                settings.version(), store.readiness, dependencies.copied(), dependencies.authority(), authenticator);
         AdminScopeCheck reach = new AdminScopeCheck(admin);
         Callers callers = new Callers(admin, reach, store.keys, access.authorizer);
 
@@ -140,7 +140,7 @@ final class AdminRoutes {
                 admin,
                 features.sharedAddresses,
                 features.domains,
-                () -> parts.authority().get().isPresent()));
+                () -> dependencies.authority().get().isPresent()));
         routes.addAll(EventRoutes.of(admin, reach, features.events));
         routes.addAll(RemoteRoutes.of(admin, reach, store.remotes, features.adoptions, store.tiers));
         routes.addAll(DestinationRoutes.of(reach, store.remotes, features.replications));
@@ -157,14 +157,14 @@ final class AdminRoutes {
         routes.addAll(new RecoveryKeyRoutes(
                         admin,
                         features.diskBackups,
-                        () -> parts.authority().get().isPresent())
+                        () -> dependencies.authority().get().isPresent())
                 .routes());
         routes.addAll(new RenewalRoutes(
                         admin,
-                        parts.renewals(),
-                        parts.local().id(),
-                        parts.sealer().sealer(),
-                        () -> parts.authority().get().isPresent())
+                        dependencies.renewals(),
+                        dependencies.local().id(),
+                        dependencies.sealer().sealer(),
+                        () -> dependencies.authority().get().isPresent())
                 .routes());
         routes.addAll(new ReencryptionRoutes(
                         store.rewrites.reencryption(),
@@ -180,14 +180,14 @@ final class AdminRoutes {
                 access.authorizer,
                 access.newBuckets,
                 features.deliveryAccess,
-                parts.sealer().sealer());
+                dependencies.sealer().sealer());
         routes.addAll(WindowRoutes.of(admin, reach, store.objects, rollbacks));
         KnownTargets targets = new KnownTargets(
                 store.metadata,
                 store.bucketService,
                 store.protections,
                 features.spaces,
-                parts.clock(),
+                dependencies.clock(),
                 features.targets,
                 features.quotas,
                 store.objects.locks());
@@ -198,13 +198,13 @@ final class AdminRoutes {
                         targets,
                         access.newBuckets,
                         access.addresses,
-                        parts.authority(),
+                        dependencies.authority(),
                         settings.locks().longestWindow())
                 .routes());
         routes.addAll(new AuthorityRoutes(
                         admin,
-                        parts.sealer().sealer(),
-                        () -> parts.authority().get().isPresent())
+                        dependencies.sealer().sealer(),
+                        () -> dependencies.authority().get().isPresent())
                 .routes());
         routes.addAll(MonitoringRoutes.of(admin, features.alarmDelivery, features.health, features.history));
         routes.addAll(TimelineRoutes.of(admin, reach, features.windowWatch.incidents()));
@@ -213,7 +213,7 @@ final class AdminRoutes {
         routes.addAll(ScrapeRoutes.of(
                 admin,
                 features.scrapes,
-                parts.authority(),
+                dependencies.authority(),
                 !settings.console().metricsFrom().isEmpty()));
         routes.addAll(ConfigRoutes.of(features.clusterSettings));
         routes.addAll(SafeguardRoutes.of(admin));
@@ -223,7 +223,7 @@ final class AdminRoutes {
                 store.bucketService,
                 access.identities,
                 access.profiles,
-                parts.clock(),
+                dependencies.clock(),
                 features.clusterSettings,
                 features.alarmDelivery,
                 features.backups,

@@ -37,7 +37,7 @@ import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.SystemFiles;
 import io.coffer.gateway.api.sftp.SftpLogins;
 import io.coffer.gateway.api.sftp.SftpServer;
-import io.coffer.gateway.api.swift.SwiftParts;
+import io.coffer.gateway.api.swift.SwiftDependencies;
 import io.coffer.gateway.api.swift.SwiftService;
 import io.coffer.gateway.api.web.AcmeChallenges;
 import io.coffer.gateway.api.web.CrossOrigin;
@@ -69,7 +69,7 @@ import java.util.List;
 /** Wires the layer {@code api}. The constructor lists the front ends of each address in the order in which they see a request. */
 final class ApiLayer {
     private final Gateway.Settings settings;
-    private final Gateway.Parts parts;
+    private final Gateway.Dependencies dependencies;
     private final StoreLayer store;
     private final AccessLayer access;
     private final FeatureLayer features;
@@ -83,7 +83,7 @@ final class ApiLayer {
     final S3Bridge bridge;
     final SwiftService swift;
     final ExposedSecrets exposed;
-    final SftpServer.Parts sftp;
+    final SftpServer.Dependencies sftp;
     final Serving serving;
     final HealthService health;
     private final AdminService admin;
@@ -93,22 +93,22 @@ final class ApiLayer {
 
     ApiLayer(
             Gateway.Settings settings,
-            Gateway.Parts parts,
+            Gateway.Dependencies dependencies,
             StoreLayer store,
             AccessLayer access,
             FeatureLayer features) {
         this.settings = settings;
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.store = store;
         this.access = access;
         this.features = features;
         RequestObserver traffic = features.history.observer();
         observers = request -> {
-            parts.observer().answered(request);
+            dependencies.observer().answered(request);
             traffic.answered(request);
             features.load.answered(request);
         };
-        ids = new RequestIds(parts.clock(), parts.random());
+        ids = new RequestIds(dependencies.clock(), dependencies.random());
         metering = new Metering(
                 features.usage,
                 features.rateShares,
@@ -123,28 +123,29 @@ final class ApiLayer {
         s3 = s3();
         bridge = new S3Bridge(s3);
         swift = swift();
-        exposed = new SecretSources(parts, store, access, features, swift).exposed();
-        sftp = new SftpServer.Parts(
+        exposed = new SecretSources(dependencies, store, access, features, swift).exposed();
+        sftp = new SftpServer.Dependencies(
                 bridge,
-                new SftpLogins(access.identities, access.federation, parts.clock()),
+                new SftpLogins(access.identities, access.federation, dependencies.clock()),
                 store.objects,
                 store.bucketService,
                 store.metadata.allowances(),
                 access.encryption,
                 ids,
                 access.audit,
-                parts.clock());
+                dependencies.clock());
         serving = serving();
         health = new HealthService(
                 store.readiness,
                 settings.console().metricsFrom().isEmpty()
-                        ? () -> PublicMetrics.of(parts.metrics().get())
-                        : parts.metrics());
+                        ? () -> PublicMetrics.of(dependencies.metrics().get())
+                        : dependencies.metrics());
         admin = admin();
         DeliveryHost delivery = delivery();
         HostRouter sites = sites(delivery);
         MinioRequests minio = minio();
-        FrontEnd keystone = new KeystoneService(ids, access.identities, swift::urlOf, access.audit, parts.clock());
+        FrontEnd keystone =
+                new KeystoneService(ids, access.identities, swift::urlOf, access.audit, dependencies.clock());
         FrontEnd sessionS3 = new SessionS3(s3, access.browsers);
 
         FrontEnd challenges = under(AcmeChallenges.PREFIX, new AcmeChallenges(features.acme));
@@ -186,13 +187,13 @@ final class ApiLayer {
         RecentRequests recent = features.inspection.requests();
         RequestObserver observer = request -> {
             observers.answered(request);
-            long now = parts.clock().millis();
+            long now = dependencies.clock().millis();
             uses.note(request.identity(), request.remote(), "s3", now);
             recent.note(request, now);
         };
         return new S3Service(
                 settings.s3(),
-                new S3Service.Parts(
+                new S3Service.Dependencies(
                         ids,
                         new Authenticator(
                                 settings.auth().withSigV2(SigV2.TRUE),
@@ -213,7 +214,7 @@ final class ApiLayer {
     }
 
     private List<Operation> operations() {
-        OperationCatalog catalog = new OperationCatalog(new OperationCatalog.Parts(
+        OperationCatalog catalog = new OperationCatalog(new OperationCatalog.Dependencies(
                 store.metadata,
                 store.objects,
                 store.bucketService,
@@ -234,7 +235,7 @@ final class ApiLayer {
                 features.searches,
                 new S3Acts(access.safeguards),
                 new MfaDelete(access.identities.factors()),
-                parts.random()));
+                dependencies.random()));
         return catalog.operations();
     }
 
@@ -249,7 +250,7 @@ final class ApiLayer {
     }
 
     private SwiftService swift() {
-        return new SwiftService(new SwiftParts(
+        return new SwiftService(new SwiftDependencies(
                 ids,
                 bridge,
                 access.identities,
@@ -262,15 +263,16 @@ final class ApiLayer {
                 store.documents,
                 store.bucketService,
                 store.objects,
-                parts.sealer().sealer(),
+                dependencies.sealer().sealer(),
                 access.audit,
-                parts.clock()));
+                dependencies.clock()));
     }
 
     private Serving serving() {
         return new Serving(
                 new Visits(
-                        new Visits.Parts(ids, observers, features.accessLogs, access.audit, metering, parts.clock()),
+                        new Visits.Dependencies(
+                                ids, observers, features.accessLogs, access.audit, metering, dependencies.clock()),
                         settings.s3().maxInFlight(),
                         access.shares,
                         store.buckets::tenantOf),
@@ -279,7 +281,7 @@ final class ApiLayer {
     }
 
     private DeliveryHost delivery() {
-        return new DeliveryHost(new DeliveryHost.Parts(
+        return new DeliveryHost(new DeliveryHost.Dependencies(
                 serving,
                 store.buckets,
                 store.documents,
@@ -288,10 +290,10 @@ final class ApiLayer {
                 ofVisitors(),
                 access.issuers,
                 store.objects.list(),
-                parts.sealer().sealer(),
+                dependencies.sealer().sealer(),
                 features.archives,
                 features.branding,
-                parts.clock()));
+                dependencies.clock()));
     }
 
     private Authorizer ofVisitors() {
@@ -301,15 +303,15 @@ final class ApiLayer {
     private HostRouter sites(BucketHost delivery) {
         DeliveryAccess allowed = features.deliveryAccess;
         SiteRules rules = new SiteRules(store.documents, allowed, new AnonymousVisitors(ofVisitors(), allowed));
-        BucketHost websites =
-                new Websites(new Websites.Parts(serving, store.buckets, store.objects.list(), access.profiles, rules));
+        BucketHost websites = new Websites(
+                new Websites.Dependencies(serving, store.buckets, store.objects.list(), access.profiles, rules));
         return new HostRouter(access.hosts, features.domains.watch()::hosts, delivery, websites);
     }
 
     private MinioRequests minio() {
         ServerInfo info = new ServerInfo(
-                store.metadata, store.bucketService, store.protections, settings.version(), parts.clock());
-        MinioAdmin admin = new MinioAdmin(new MinioAdmin.Parts(
+                store.metadata, store.bucketService, store.protections, settings.version(), dependencies.clock());
+        MinioAdmin admin = new MinioAdmin(new MinioAdmin.Dependencies(
                 ids,
                 settings.auth(),
                 access.identities,
@@ -318,8 +320,8 @@ final class ApiLayer {
                 features.quotas,
                 access.facts,
                 access.audit,
-                parts.clock(),
-                parts.secrets()));
+                dependencies.clock(),
+                dependencies.secrets()));
         return new MinioRequests(admin, admin::isOfNoBucket, access.hosts, store.readiness);
     }
 
@@ -333,7 +335,7 @@ final class ApiLayer {
                 new PairedReplicas(features.pairs, features.replications.site(), store.buckets),
                 access.shares.documents(),
                 access.audit,
-                parts.clock(),
+                dependencies.clock(),
                 atAdminAddress);
     }
 
@@ -341,14 +343,15 @@ final class ApiLayer {
         Authenticator authenticator =
                 new Authenticator(settings.auth().ofAdmin(QueryService.SIGNING_SERVICES), access.credentials);
         return new QueryService(
-                new QueryService.Parts(ids, authenticator, access.audit, parts.clock(), access.shares), queryApis);
+                new QueryService.Dependencies(ids, authenticator, access.audit, dependencies.clock(), access.shares),
+                queryApis);
     }
 
     private AdminService admin() {
         Authenticator authenticator =
                 new Authenticator(settings.auth().ofAdmin(AdminService.SIGNING_SERVICES), access.signers);
         return new AdminService(
-                new AdminService.Parts(
+                new AdminService.Dependencies(
                         ids,
                         authenticator,
                         access.hosts,
@@ -359,10 +362,10 @@ final class ApiLayer {
                         health,
                         new ScrapeService(features.scrapes),
                         features.health::outage,
-                        parts.clock()),
+                        dependencies.clock()),
                 AdminRoutes.of(
                         settings,
-                        parts,
+                        dependencies,
                         store,
                         access,
                         features,

@@ -134,15 +134,15 @@ final class FeatureLayer implements Measured {
     /** The values that are known only when the background work starts. */
     record JobContext(Scheduler scheduler, NodeId self, WorkAssignment.Source share) {}
 
-    FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
-        InstantSource clock = parts.clock();
+    FeatureLayer(Gateway.Settings settings, Gateway.Dependencies dependencies, StoreLayer store, AccessLayer access) {
+        InstantSource clock = dependencies.clock();
         MetadataService metadata = store.metadata;
-        rewraps = new KeyRewraps(new KeyRewraps.Parts(
+        rewraps = new KeyRewraps(new KeyRewraps.Dependencies(
                 metadata,
                 store.maps,
                 store.keys,
                 clock,
-                parts.secrets(),
+                dependencies.secrets(),
                 settings.encryption().rewrapRate()));
         // Without an encryption key nothing can be unwrapped, so other gateways do the rewraps.
         if (store.keys.hasRootKey()) {
@@ -151,7 +151,7 @@ final class FeatureLayer implements Measured {
         }
 
         // Gateway.startJobs starts the access logs itself, because they are closed last.
-        accessLogs = measured(new AccessLogs(new AccessLogs.Parts(
+        accessLogs = measured(new AccessLogs(new AccessLogs.Dependencies(
                 metadata,
                 store.documents,
                 store.bucketService,
@@ -161,11 +161,11 @@ final class FeatureLayer implements Measured {
                 access.acls,
                 store.objects,
                 access.encryption,
-                parts.sealer().sealer(),
+                dependencies.sealer().sealer(),
                 access.profiles,
                 clock,
-                parts.random())));
-        inventories = measured(new Inventories(new Inventories.Parts(
+                dependencies.random())));
+        inventories = measured(new Inventories(new Inventories.Dependencies(
                 metadata,
                 store.maps,
                 store.documents,
@@ -178,42 +178,42 @@ final class FeatureLayer implements Measured {
                 access.profiles,
                 bucket -> LifecycleDocument.find(store.documents, bucket),
                 clock,
-                parts.random())));
+                dependencies.random())));
         services.add(at -> inventories.start(at.scheduler(), at.self(), at.share()));
 
-        domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);
+        domains = new Domains(metadata, dependencies.sealer().sealer(), access.hosts, clock);
         jobs.add(_ -> domains.watch().loadAndFollow());
 
-        sharedAddresses = measured(new AddressWatch(new AddressWatch.Parts(
-                metadata, store.maps, parts.sealer().sealer(), access.hosts, LocalNetwork.SYSTEM, clock)));
+        sharedAddresses = measured(new AddressWatch(new AddressWatch.Dependencies(
+                metadata, store.maps, dependencies.sealer().sealer(), access.hosts, LocalNetwork.SYSTEM, clock)));
         jobs.add(at -> sharedAddresses.loadAndFollow(at.self()));
 
-        acme = measured(new Acme(new Acme.Parts(
+        acme = measured(new Acme(new Acme.Dependencies(
                 metadata,
                 store.maps,
-                parts.sealer().sealer(),
+                dependencies.sealer().sealer(),
                 domains,
-                parts.outbound().configured(),
+                dependencies.outbound().configured(),
                 clock)));
-        inspection = Inspection.of(parts.local(), parts.sealer().sealer(), store.maps::latest);
+        inspection = Inspection.of(dependencies.local(), dependencies.sealer().sealer(), store.maps::latest);
         load = new Load(inspection.peers(), store.maps::latest, store.buckets::tenantOf, Ticker.SYSTEM);
-        bottlenecks = new BottleneckWatch(new BottleneckWatch.Parts(
+        bottlenecks = new BottleneckWatch(new BottleneckWatch.Dependencies(
                 load, inspection.processes(), metadata, store.maps::latest, store::disksOf, clock));
         jobs.add(_ -> bottlenecks.job());
         spaces = new ClientSpace(store::disksOf, clock);
-        store.keys.takeover().shareWith(new RootKeyPoll(parts.roots(), inspection.peers()));
+        store.keys.takeover().shareWith(new RootKeyPoll(dependencies.roots(), inspection.peers()));
         scrapes = new Scrapes(
-                new ScrapeToken(metadata, parts.sealer().sealer(), clock),
-                new ScrapeTargets(inspection.peers(), parts.map()),
+                new ScrapeToken(metadata, dependencies.sealer().sealer(), clock),
+                new ScrapeTargets(inspection.peers(), dependencies.map()),
                 new HostMetrics(
-                        inspection.peers().self(), parts.local().process(), inspection.processes(), parts.map()));
+                        inspection.peers().self(), dependencies.local().process(), inspection.processes(), dependencies.map()));
         // Gateway.startServingJobs starts the rate limits and the usage records, which a metaserver needs too.
         rateLimits = new RateLimits(metadata);
         rateShares = measured(new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM));
         stored = new StoredObjects(store.objects, store.keys);
         cache = measured(new ObjectCache(
                 stored,
-                new CacheKeys(store.keys, parts.sealer().sealer(), parts.secrets()),
+                new CacheKeys(store.keys, dependencies.sealer().sealer(), dependencies.secrets()),
                 settings.cache(),
                 clock,
                 Ticker.SYSTEM));
@@ -225,16 +225,16 @@ final class FeatureLayer implements Measured {
         verifier = new Verifier(
                 metadata,
                 store.maps,
-                parts.stores(),
+                dependencies.stores(),
                 store.tiers.probe(),
                 Ticker.SYSTEM,
-                parts.secrets(),
+                dependencies.secrets(),
                 settings.patience().verification());
         jobs.add(at -> verifier.background().job(at.share()));
 
-        backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
-        diskBackups = new DiskBackups(parts.metadata(), parts.sealer().sealer(), clock);
-        usage = measured(new TrafficRecorder(metadata, clock, parts.secrets().nextLong()));
+        backups = new BackupJobs(dependencies.metadata(), dependencies.sealer().sealer(), clock, dependencies.secrets());
+        diskBackups = new DiskBackups(dependencies.metadata(), dependencies.sealer().sealer(), clock);
+        usage = measured(new TrafficRecorder(metadata, clock, dependencies.secrets().nextLong()));
         windowWatch = new WindowWatch(metadata, store.bucketService, clock);
         jobs.add(_ -> windowWatch.job());
         StorageSampler storageSampler = measured(new StorageSampler(
@@ -243,7 +243,7 @@ final class FeatureLayer implements Measured {
         jobs.add(at -> new UsageRetention(metadata, at.share()).job());
 
         usageReports = new UsageReports(metadata, clock);
-        history = new MetricHistory(metadata, store.maps, clock, parts.secrets());
+        history = new MetricHistory(metadata, store.maps, clock, dependencies.secrets());
         jobs.add(_ -> history.job(() -> storageSampler.objects().orElse(Sample.Levels.UNKNOWN)));
         afterJobs.add(history::finish);
 
@@ -258,8 +258,8 @@ final class FeatureLayer implements Measured {
 
         Subscriptions subscriptions = new Subscriptions(store.bucketService, store.documents);
         Residency residency = new Residency(metadata, store.maps, subscriptions);
-        HardwareInventory hardware = new HardwareInventory(metadata, parts.stores());
-        Secrecy secrecy = new Secrecy(new Secrecy.Parts(
+        HardwareInventory hardware = new HardwareInventory(metadata, dependencies.stores());
+        Secrecy secrecy = new Secrecy(new Secrecy.Dependencies(
                 metadata,
                 store.keys,
                 store.tiers.classes(),
@@ -269,19 +269,19 @@ final class FeatureLayer implements Measured {
                 hardware::serials,
                 clock));
         jobs.add(at -> secrecy.job(at.share()));
-        health = measured(new ClusterHealth(new ClusterHealth.Parts(
+        health = measured(new ClusterHealth(new ClusterHealth.Dependencies(
                 metadata,
                 store.protections,
                 store::disksOf,
                 hardware,
                 secrecy,
                 store.protections.configured(),
-                parts.copied(),
+                dependencies.copied(),
                 backups,
                 diskBackups,
-                () -> parts.authority().get().isPresent(),
+                () -> dependencies.authority().get().isPresent(),
                 new CertificateInventory(
-                        metadata, domains, parts.authority(), parts.sealer().sealer()::key),
+                        metadata, domains, dependencies.authority(), dependencies.sealer().sealer()::key),
                 history,
                 quotaSurvey::tight,
                 bottlenecks,
@@ -296,10 +296,10 @@ final class FeatureLayer implements Measured {
         jobs.add(_ -> health.hardware().job());
 
         alarmDelivery =
-                measured(new AlarmDelivery(parts.alarms(), health::latest, metadata, inspection.peers(), clock));
+                measured(new AlarmDelivery(dependencies.alarms(), health::latest, metadata, inspection.peers(), clock));
         // The process starts the jobs of alarm messages, ACME and the directory through their components.
         clusterSettings =
-                new ClusterSettings(metadata, parts.map(), parts.sealer().sealer(), inspection.peers());
+                new ClusterSettings(metadata, dependencies.map(), dependencies.sealer().sealer(), inspection.peers());
 
         branding = new StoredBranding(metadata, access.identities.tenants(), clock);
         OwnSite site = new OwnSite(
@@ -317,7 +317,7 @@ final class FeatureLayer implements Measured {
                 access.shares,
                 new S3Acts(access.safeguards));
         ChangeLogs logs = new ChangeLogs(metadata, store.maps, store.bucketService);
-        replications = measured(new Replications(site, logs, rateShares::ofBandwidth, parts.random()));
+        replications = measured(new Replications(site, logs, rateShares::ofBandwidth, dependencies.random()));
         services.add(at -> replications.start(at.scheduler(), at.self(), at.share()));
 
         searches = measured(new Searches(
@@ -326,41 +326,41 @@ final class FeatureLayer implements Measured {
                 site.subscriptions(),
                 logs,
                 access.work,
-                parts.sealer().sealer()));
+                dependencies.sealer().sealer()));
         services.add(at -> searches.start(at.scheduler(), at.self(), at.share()));
 
         adoptions = new Adoptions(replications, logs);
         services.add(at -> adoptions.start(at.scheduler(), at.self(), at.share()));
 
         store.objects.adoptThrough(new FallThrough(site, adoptions));
-        events = measured(new BucketEvents(new BucketEvents.Parts(
+        events = measured(new BucketEvents(new BucketEvents.Dependencies(
                 metadata,
                 logs,
                 store.bucketService,
                 store.documents,
                 access.work,
-                parts.sealer().sealer(),
-                parts.outbound(),
+                dependencies.sealer().sealer(),
+                dependencies.outbound(),
                 access.shares,
                 clock,
-                parts.secrets())));
+                dependencies.secrets())));
         services.add(at -> events.start(at.scheduler(), at.self(), at.share()));
 
-        pairs = measured(new Pairs(new Pairs.Parts(
+        pairs = measured(new Pairs(new Pairs.Dependencies(
                 metadata,
                 store.bucketService,
                 store.keys,
                 store.remotes,
                 access.accounts,
                 access.identities.principals(),
-                parts.sealer(),
+                dependencies.sealer(),
                 access.profiles,
                 new ReplicatedObjects(replications, logs),
                 access.identities.safeguards(),
                 access.identities.factors().devices(),
                 store.objects.locks(),
                 clock,
-                parts.secrets())));
+                dependencies.secrets())));
         jobs.add(at -> pairs.job(at.share()));
 
         rollbacks = new Rollbacks(
@@ -369,7 +369,7 @@ final class FeatureLayer implements Measured {
                 store.objects,
                 access.work,
                 access.encryption::renewer,
-                new LostBytes(verifier, clock, parts.secrets()));
+                new LostBytes(verifier, clock, dependencies.secrets()));
         jobs.add(at -> rollbacks.job(at.share()));
     }
 

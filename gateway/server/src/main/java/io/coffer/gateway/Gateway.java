@@ -106,7 +106,7 @@ public final class Gateway implements Measured {
      * @param map the cluster map as it is pushed to this process; {@link ClusterMap#EMPTY} where it isn't
      * @param authority the cluster's certificate authority; empty in a single-node deployment
      */
-    public record Parts(
+    public record Dependencies(
             MetadataClient metadata,
             ChunkStores stores,
             RepairRequests repairs,
@@ -170,21 +170,21 @@ public final class Gateway implements Measured {
         public static final Encryption DEFAULT = new Encryption("us-east-1", CustomerKeyRule.HTTPS, 20_000);
     }
 
-    public Gateway(Settings settings, Parts parts) {
-        this.store = new StoreLayer(settings, parts);
-        this.access = new AccessLayer(settings, parts, store);
-        this.features = new FeatureLayer(settings, parts, store, access);
-        this.api = new ApiLayer(settings, parts, store, access, features);
-        this.sources = parts.federation();
+    public Gateway(Settings settings, Dependencies dependencies) {
+        this.store = new StoreLayer(settings, dependencies);
+        this.access = new AccessLayer(settings, dependencies, store);
+        this.features = new FeatureLayer(settings, dependencies, store, access);
+        this.api = new ApiLayer(settings, dependencies, store, access, features);
+        this.sources = dependencies.federation();
         this.credentialRenewal = new CredentialRenewal(
                 store.metadata,
                 access.identities,
-                parts.sealer(),
-                parts.clock(),
+                dependencies.sealer(),
+                dependencies.clock(),
                 Thread::sleep,
                 api.exposed::noteRenewal);
-        this.resealing =
-                new Resealing(new Resealer(store.metadata, parts.sealer().sealer()), store, access, features, api);
+        this.resealing = new Resealing(
+                new Resealer(store.metadata, dependencies.sealer().sealer()), store, access, features, api);
         List.of(
                         store.metadata,
                         store.places,
@@ -291,7 +291,7 @@ public final class Gateway implements Measured {
         return api.bridge;
     }
 
-    public SftpServer.Parts sftp() {
+    public SftpServer.Dependencies sftp() {
         return api.sftp;
     }
 

@@ -111,7 +111,7 @@ public final class OperationCatalog {
      * @param blocks the blocks on public access
      * @param newBuckets the defaults of new buckets
      */
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             ObjectService objects,
             BucketService buckets,
@@ -149,33 +149,46 @@ public final class OperationCatalog {
     public record Extension(Operation operation, String description) {}
 
     /** The operations, wired. */
-    public OperationCatalog(Parts parts) {
-        MetadataService metadata = parts.metadata();
-        ObjectService objects = parts.objects();
+    public OperationCatalog(Dependencies dependencies) {
+        MetadataService metadata = dependencies.metadata();
+        ObjectService objects = dependencies.objects();
         Buckets buckets = new Buckets(metadata);
-        LockOverrides overrides = new LockOverrides(objects, parts.acts());
+        LockOverrides overrides = new LockOverrides(objects, dependencies.acts());
         KnownAccounts accounts = new KnownAccounts(metadata);
-        AccessLists lists = new AccessLists(metadata, parts.documents(), accounts, parts.blocks());
-        CopySources sources = new CopySources(metadata, objects, buckets, parts.access(), parts.switches());
-        ObjectEncryption encryption = parts.encryption();
-        NewObjectClasses classes = new NewObjectClasses(parts.classes(), parts.documents());
-        NewObjects described = new NewObjects(lists, encryption, classes, objects.lookup(), parts.access());
-        ExpiryHeaders expiry = new ExpiryHeaders(parts.documents());
+        AccessLists lists = new AccessLists(metadata, dependencies.documents(), accounts, dependencies.blocks());
+        CopySources sources =
+                new CopySources(metadata, objects, buckets, dependencies.access(), dependencies.switches());
+        ObjectEncryption encryption = dependencies.encryption();
+        NewObjectClasses classes = new NewObjectClasses(dependencies.classes(), dependencies.documents());
+        NewObjects described = new NewObjects(lists, encryption, classes, objects.lookup(), dependencies.access());
+        ExpiryHeaders expiry = new ExpiryHeaders(dependencies.documents());
 
-        offer(new ListBuckets(parts.buckets(), parts.access()), "");
+        offer(new ListBuckets(dependencies.buckets(), dependencies.access()), "");
         offer(
                 new CreateBucket(
-                        buckets, parts.buckets(), lists, parts.newBuckets(), parts.protections(), parts.access()),
+                        buckets,
+                        dependencies.buckets(),
+                        lists,
+                        dependencies.newBuckets(),
+                        dependencies.protections(),
+                        dependencies.access()),
                 "");
-        offer(new HeadBucket(buckets, parts.protections()), "");
-        offer(new DeleteBucket(buckets, parts.buckets()), "");
+        offer(new HeadBucket(buckets, dependencies.protections()), "");
+        offer(new DeleteBucket(buckets, dependencies.buckets()), "");
         offer(new GetBucketLocation(buckets), "");
-        offer(new GetBucketVersioning(buckets, parts.buckets()), "");
-        offer(new PutBucketVersioning(buckets, parts.buckets(), parts.documents(), parts.mfa(), parts.acts()), "");
-        offerAccess(parts, buckets, accounts, lists);
+        offer(new GetBucketVersioning(buckets, dependencies.buckets()), "");
+        offer(
+                new PutBucketVersioning(
+                        buckets,
+                        dependencies.buckets(),
+                        dependencies.documents(),
+                        dependencies.mfa(),
+                        dependencies.acts()),
+                "");
+        offerAccess(dependencies, buckets, accounts, lists);
         offer(new ListObjects(metadata, buckets, objects), "");
-        offer(new ListObjectsV2(metadata, buckets, objects, parts.access()), "");
-        offer(new ListObjectVersions(metadata, buckets, objects, parts.access()), "");
+        offer(new ListObjectsV2(metadata, buckets, objects, dependencies.access()), "");
+        offer(new ListObjectVersions(metadata, buckets, objects, dependencies.access()), "");
 
         PutObject put = new PutObject(objects, buckets, described, expiry);
         offer(new PostObject(put), WRITE_LIMITS);
@@ -184,24 +197,24 @@ public final class OperationCatalog {
                 WRITE_LIMITS
                         + "; a [storage class](../use/tiering.md) that the operator has not defined is a label, or is refused if it needs a restore; "
                         + APPENDS);
-        offer(new GetObject(objects, buckets, parts.access(), encryption, expiry), "");
-        offer(new HeadObject(objects, buckets, parts.access(), encryption, expiry), "");
+        offer(new GetObject(objects, buckets, dependencies.access(), encryption, expiry), "");
+        offer(new HeadObject(objects, buckets, dependencies.access(), encryption, expiry), "");
         offer(new GetObjectAttributes(objects, buckets, encryption), "");
         offer(
                 new CopyObject(objects, buckets, sources, described, expiry),
                 WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be computed");
         offer(new RestoreObject(objects, buckets), "no queries; the retrieval tier is ignored");
-        offer(new DeleteObject(objects, buckets, overrides, parts.mfa()), "");
-        offer(new DeleteObjects(overrides, buckets, parts.access(), parts.mfa()), "");
+        offer(new DeleteObject(objects, buckets, overrides, dependencies.mfa()), "");
+        offer(new DeleteObjects(overrides, buckets, dependencies.access(), dependencies.mfa()), "");
 
         offer(new GetObjectRetention(objects, buckets), "");
-        offer(new PutObjectRetention(overrides, buckets, parts.access()), "");
+        offer(new PutObjectRetention(overrides, buckets, dependencies.access()), "");
         offer(new GetObjectLegalHold(objects, buckets), "");
-        offer(new PutObjectLegalHold(overrides, buckets, parts.access()), "");
+        offer(new PutObjectLegalHold(overrides, buckets, dependencies.access()), "");
 
         offer(new DeleteObjectTagging(objects, buckets), "");
         offer(new GetObjectTagging(objects, buckets), "");
-        offer(new PutObjectTagging(overrides, buckets, parts.access()), "");
+        offer(new PutObjectTagging(overrides, buckets, dependencies.access()), "");
         offer(new ListObjectAnnotations(objects, buckets), "the list is always empty, and needs only `s3:GetObject`");
 
         offer(
@@ -217,7 +230,7 @@ public final class OperationCatalog {
 
         SealRenewals seals = (key, context) -> encryption.renewer(key, context);
         offer(
-                new RenameObject(objects, buckets, parts.access(), seals),
+                new RenameObject(objects, buckets, dependencies.access(), seals),
                 "in every bucket; the source is `key` or `/bucket/key`; not atomic [between partitions](../concepts/guarantees.md#renames-between-partitions)");
         extend(
                 new AppendObject(objects, buckets, described, expiry),
@@ -225,59 +238,66 @@ public final class OperationCatalog {
                         + " `x-amz-write-offset-bytes`, Ceph's parameter `position` or `If-Match` fixes the position; see [dialects](dialects.md#appends)");
 
         extend(
-                new ComposeObject(objects, buckets, described, parts.access(), expiry, seals),
+                new ComposeObject(objects, buckets, described, dependencies.access(), expiry, seals),
                 "Kontenum, Wasabi: creates an object from up to 1,000 others of the bucket, which the body names in order:"
                         + " `<ComposeRequest><Component><Name>key</Name></Component>…</ComposeRequest>`, each with an optional `<ETag>` or `<VersionId>`;"
                         + " all must have the same encryption, which cannot be SSE-C");
         extend(
-                new ForceDeleteBucket(buckets, parts.buckets(), parts.acts(), parts.access()),
+                new ForceDeleteBucket(buckets, dependencies.buckets(), dependencies.acts(), dependencies.access()),
                 "Kontenum, Wasabi: deletes a bucket with its contents, except for locked versions; returns 204 when it is gone, or 202 while the"
                         + " deletion continues in the background, during which even its locked versions cannot be read; needs `s3:ForceDeleteBucket` as well, and no policy may deny deleting an object or a version");
 
         extend(
-                new ListenBucketNotification(buckets, parts.watches()),
+                new ListenBucketNotification(buckets, dependencies.watches()),
                 "MinIO: streams the events of a bucket to [`mc watch`](../use/events.md#watch-a-bucket)");
         extend(
-                new PostReplica(buckets, parts.receiver()),
+                new PostReplica(buckets, dependencies.receiver()),
                 "Coffer: takes a version that [another Coffer replicates](../use/replication.md)");
         extend(
-                new DescribeReplicas(buckets, parts.receiver()),
+                new DescribeReplicas(buckets, dependencies.receiver()),
                 "Coffer: describes a destination bucket to another Coffer");
         extend(
-                new SearchObjects(buckets, parts.searches(), parts.access()),
+                new SearchObjects(buckets, dependencies.searches(), dependencies.access()),
                 "Coffer: [finds objects](../use/search.md) by tags, metadata, size, date and name");
-        minio = new MinioReplicas(objects, buckets, described, parts.access());
-        for (Operation tags :
-                new ResourceTags(buckets, parts.documents(), parts.buckets(), parts.access()).operations()) {
+        minio = new MinioReplicas(objects, buckets, described, dependencies.access());
+        for (Operation tags : new ResourceTags(
+                        buckets, dependencies.documents(), dependencies.buckets(), dependencies.access())
+                .operations()) {
             extend(tags, "Amazon's [S3 Control](dialects.md#other-apis), for the tags of buckets");
         }
 
-        InventoryOperations.all(buckets, parts.inventories()).forEach(row -> offer(row.operation(), row.limits()));
-        BucketConfigurations.Parts configured = new BucketConfigurations.Parts(
-                parts.documents(),
-                parts.buckets(),
-                parts.objects().locks(),
+        InventoryOperations.all(buckets, dependencies.inventories())
+                .forEach(row -> offer(row.operation(), row.limits()));
+        BucketConfigurations.Dependencies configured = new BucketConfigurations.Dependencies(
+                dependencies.documents(),
+                dependencies.buckets(),
+                dependencies.objects().locks(),
                 lists,
                 encryption,
-                parts.classes(),
-                parts.acts(),
-                parts.random());
+                dependencies.classes(),
+                dependencies.acts(),
+                dependencies.random());
         BucketConfigurations.all(buckets, configured).forEach(row -> offer(row.operation(), row.limits()));
-        FeatureConfigurations.all(buckets, parts.logs(), parts.notifications(), parts.replications(), parts.acts())
+        FeatureConfigurations.all(
+                        buckets,
+                        dependencies.logs(),
+                        dependencies.notifications(),
+                        dependencies.replications(),
+                        dependencies.acts())
                 .forEach(row -> offer(row.operation(), row.limits()));
     }
 
-    private void offerAccess(Parts parts, Buckets buckets, KnownAccounts accounts, AccessLists lists) {
-        BucketService changes = parts.buckets();
+    private void offerAccess(Dependencies dependencies, Buckets buckets, KnownAccounts accounts, AccessLists lists) {
+        BucketService changes = dependencies.buckets();
         offer(new DeleteBucketPolicy(buckets, changes), "");
-        offer(new GetBucketPolicy(buckets, parts.documents()), "");
-        offer(new GetBucketPolicyStatus(buckets, parts.documents()), "");
-        NamedPrincipals principals = new NamedPrincipals(parts.metadata(), changes, parts.documents());
-        offer(new PutBucketPolicy(buckets, changes, accounts, principals, parts.blocks()), "");
+        offer(new GetBucketPolicy(buckets, dependencies.documents()), "");
+        offer(new GetBucketPolicyStatus(buckets, dependencies.documents()), "");
+        NamedPrincipals principals = new NamedPrincipals(dependencies.metadata(), changes, dependencies.documents());
+        offer(new PutBucketPolicy(buckets, changes, accounts, principals, dependencies.blocks()), "");
         offer(new GetBucketAcl(buckets, lists), "");
         offer(new PutBucketAcl(buckets, changes, lists), "");
-        offer(new GetObjectAcl(parts.objects(), buckets, lists), "");
-        offer(new PutObjectAcl(parts.objects(), buckets, lists), "");
+        offer(new GetObjectAcl(dependencies.objects(), buckets, lists), "");
+        offer(new PutObjectAcl(dependencies.objects(), buckets, lists), "");
     }
 
     private void extend(Operation operation, String description) {

@@ -23,14 +23,18 @@ import java.util.stream.Collectors;
 
 /** Finds the secrets of all layers that a renewal cannot replace. */
 record SecretSources(
-        Gateway.Parts parts, StoreLayer store, AccessLayer access, FeatureLayer features, SwiftService swift) {
+        Gateway.Dependencies dependencies,
+        StoreLayer store,
+        AccessLayer access,
+        FeatureLayer features,
+        SwiftService swift) {
     ExposedSecrets exposed() {
         return new ExposedSecrets(
                 store.metadata,
-                parts.sealer().sealer(),
-                parts.clock(),
+                dependencies.sealer().sealer(),
+                dependencies.clock(),
                 List.of(
-                        new IdentitySecrets(store.metadata, access.identities, parts.clock()),
+                        new IdentitySecrets(store.metadata, access.identities, dependencies.clock()),
                         this::ofServices,
                         this::ofLinks,
                         this::ofCertificates,
@@ -43,15 +47,16 @@ record SecretSources(
                 viewer.undated(name.equals(RemoteBucket.PAIR) ? SecretKind.PAIR : SecretKind.REMOTES, name, secret));
         features.events.targets().forEachSecret(as(SecretKind.EVENT_TARGETS, viewer));
         features.clusterSettings.forEachSecret(as(SecretKind.SETTINGS, viewer));
-        new StoredSecrets(store.metadata, parts.sealer().sealer()).forEachHook(as(SecretKind.PURGE_HOOKS, viewer));
+        new StoredSecrets(store.metadata, dependencies.sealer().sealer())
+                .forEachHook(as(SecretKind.PURGE_HOOKS, viewer));
         viewer.dated(
                 SecretKind.METRICS_TOKEN, "Prometheus", features.scrapes.token().replacedMillis());
     }
 
     private void ofLinks(Viewer viewer) throws RequestException {
         store.bucketService.forEachWith(DocumentKind.DELIVERY, bucket -> {
-            LinkBook book =
-                    LinkBook.readable(bucket, store.documents, parts.sealer().sealer());
+            LinkBook book = LinkBook.readable(
+                    bucket, store.documents, dependencies.sealer().sealer());
             book.keys()
                     .values()
                     .forEach(key ->
@@ -82,8 +87,8 @@ record SecretSources(
 
     /** A metaserver has no encryption key, so the names come from the key store. */
     private void ofEncryption(Viewer viewer) throws RequestException {
-        Set<String> builtIn = parts.sealer().sealer().key().versions().stream()
-                .map(version -> new LocalRootKey(version, parts.secrets()).name())
+        Set<String> builtIn = dependencies.sealer().sealer().key().versions().stream()
+                .map(version -> new LocalRootKey(version, dependencies.secrets()).name())
                 .collect(Collectors.toSet());
         store.keys.keys().stream()
                 .map(key -> key.newest().root())

@@ -58,39 +58,48 @@ final class StoreLayer {
 
     private final ChunkStores stores;
 
-    StoreLayer(Gateway.Settings settings, Gateway.Parts parts) {
-        InstantSource clock = parts.clock();
-        stores = parts.stores();
-        metadata = new MetadataService(parts.metadata(), clock, parts.random(), settings.metadataDeadline());
-        maps = new ClusterMapCache(metadata, clock, parts.map());
-        remotes =
-                new Remotes(metadata, parts.sealer().sealer(), parts.outbound().configured());
+    StoreLayer(Gateway.Settings settings, Gateway.Dependencies dependencies) {
+        InstantSource clock = dependencies.clock();
+        stores = dependencies.stores();
+        metadata =
+                new MetadataService(dependencies.metadata(), clock, dependencies.random(), settings.metadataDeadline());
+        maps = new ClusterMapCache(metadata, clock, dependencies.map());
+        remotes = new Remotes(
+                metadata,
+                dependencies.sealer().sealer(),
+                dependencies.outbound().configured());
         tiers = new Tiers(
-                metadata, maps, S3TierBucket.at(remotes, settings.locks(), clock), parts.random(), Ticker.SYSTEM);
+                metadata,
+                maps,
+                S3TierBucket.at(remotes, settings.locks(), clock),
+                dependencies.random(),
+                Ticker.SYSTEM);
         places = new ChunkPlaces(
                 maps,
-                parts.stores(),
+                dependencies.stores(),
                 new MemberHealth(Ticker.SYSTEM),
-                parts.repairs(),
+                dependencies.repairs(),
                 settings.location(),
                 new MetricSet(),
                 tiers.reads());
         DegradedWrites degraded = new DegradedWrites(metadata);
 
-        reader = new ObjectReader(metadata, places, parts.buffers());
-        writer = new ObjectWriter(places, reader, degraded, metadata.idClock(), parts.random(), settings.writes());
+        reader = new ObjectReader(metadata, places, dependencies.buffers());
+        writer = new ObjectWriter(
+                places, reader, degraded, metadata.idClock(), dependencies.random(), settings.writes());
         coder = writer.standInCoder(metadata);
         buckets = new BucketCache(metadata, clock);
         documents = new BucketDocuments(metadata, buckets);
-        keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
-        readiness = () -> parts.readiness().get().or(keys.takeover()::notReady);
+        keys = new KeyStore(
+                metadata, dependencies.roots(), settings.encryption().region(), clock, dependencies.secrets());
+        readiness = () -> dependencies.readiness().get().or(keys.takeover()::notReady);
         objects = new ObjectService(
                 metadata,
                 reader,
                 writer,
                 tiers.classes(),
                 new ObjectService.Rules(settings.locks(), documents, keys),
-                parts.random());
+                dependencies.random());
         bucketService = new BucketService(metadata, buckets);
         rewrites = new Rewrites(metadata, maps, bucketService, writer, tiers, keys, settings.locks(), rewriting, clock);
         protections = new Protections(
@@ -98,7 +107,7 @@ final class StoreLayer {
                 maps,
                 settings.writes().defaultPolicy(),
                 settings.patience().volumes());
-        rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);
+        rootKeys = new RootKeyWatch(dependencies.roots(), Ticker.SYSTEM);
     }
 
     /** Returns the report of a node on its disks; empty if it does not answer. */

@@ -7,7 +7,7 @@ import io.coffer.gateway.store.tier.LockSettings;
 public final class CatalogFixture {
     /** None of its operations can run. */
     @SuppressWarnings("DataFlowIssue")
-    public static final OperationCatalog CATALOG = new OperationCatalog(new OperationCatalog.Parts(
+    public static final OperationCatalog CATALOG = new OperationCatalog(new OperationCatalog.Dependencies(
             null,
             new ObjectService(null, null, null, null, new ObjectService.Rules(new LockSettings(), null, null), null),
             null,

@@ -125,7 +125,7 @@ public final class MemoryGateways implements AutoCloseable {
                         new ConsoleSettings(),
                         new LockSettings(),
                         Gateway.Patience.DEFAULT),
-                new Gateway.Parts(
+                new Gateway.Dependencies(
                         metadata,
                         _ -> Optional.empty(),
                         (_, _, _) -> {},
@@ -275,7 +275,7 @@ public final class MemoryGateways implements AutoCloseable {
 
         /** Suspends the account or ends that, and lets the gateway's caches expire. */
         public void setEnabled(boolean enabled) {
-            metadata.tell(new AccountCommand.SetAccountEnabled(account.id(), enabled));
+            metadata.execute(new AccountCommand.SetAccountEnabled(account.id(), enabled));
             pass(Duration.ofSeconds(2));
         }
 

@@ -174,7 +174,7 @@ class OldPlaintextTest {
 
     @Test
     void anAppendWaitsForAGroupThatHasNotHeardOfTheUpgrade() {
-        store.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_6));
+        store.metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_6));
         store.metadata.intercept(Interceptor.before(_ -> store.metadata.upgraded())
                 .when(call -> call.message() instanceof PlaintextCommand.ConfirmEncryption));
 

@@ -21,7 +21,7 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.factor.Device;
 import io.coffer.gateway.access.factor.Devices;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.access.factor.VirtualDevices;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Caller;
@@ -141,7 +141,7 @@ final class ResealingTest {
             if (call.message() instanceof IdentityCommand.ReplaceAccessKey change
                     && key.key().equals(change.before())
                     && first.getAndSet(false)) {
-                store.metadata.tell(new IdentityCommand.ReplaceAccessKey(
+                store.metadata.execute(new IdentityCommand.ReplaceAccessKey(
                         key.key(), key.key().withEnabled(false), 0, 0));
             }
             return proceed.get();
@@ -174,7 +174,7 @@ final class ResealingTest {
         Device virtual = identities().factors().virtual().create(lab.account.id(), "virtual");
         devices.replace(ann.id(), null, active);
         devices.propose(ann.id(), Devices.Slot.PENDING, pending);
-        List<Seed> seeds = List.of(devices.seed(active), devices.seed(pending), devices.seed(virtual));
+        List<TotpSecret> seeds = List.of(devices.seed(active), devices.seed(pending), devices.seed(virtual));
         VirtualDevices.Entry readBefore = new VirtualDevices.Entry(virtual, "");
 
         reseal();
@@ -246,7 +246,7 @@ final class ResealingTest {
         lab.manage("POST", "buckets/media/delivery/keys", Map.of());
         Bucket bucket = store.metadata.bucket("media");
         LinkBook before = book(bucket, former);
-        store.metadata.tell(
+        store.metadata.execute(
                 new WindowCommand.SetWindow(bucket.id(), Duration.ofDays(7).toMillis()));
         lab.ok("DELETE", "/media", "");
 
@@ -302,11 +302,11 @@ final class ResealingTest {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < 205; i++) {
             names.add(ValueNames.ACME_CERTIFICATE + i);
-            store.metadata.tell(
+            store.metadata.execute(
                     new ClusterCommand.SetDocument(names.getLast(), 0, former.seal(names.getLast(), new byte[] {7})));
         }
         String foreign = ValueNames.ACME_CERTIFICATE + "00";
-        store.metadata.tell(new ClusterCommand.SetDocument(
+        store.metadata.execute(new ClusterCommand.SetDocument(
                 foreign, 0, ClusterKey.make(random).sealer(random).seal(foreign, new byte[] {7})));
 
         reseal();
@@ -338,7 +338,7 @@ final class ResealingTest {
     }
 
     private void write(String name, String text) {
-        store.metadata.tell(new ClusterCommand.SetDocument(name, 0, UTF_8.encode(text)));
+        store.metadata.execute(new ClusterCommand.SetDocument(name, 0, UTF_8.encode(text)));
     }
 
     private String text(String name) {

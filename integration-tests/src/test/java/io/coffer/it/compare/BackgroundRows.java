@@ -51,7 +51,7 @@ final class BackgroundRows {
     }
 
     private static void index(Workload load, AdminClient admin, String bucket) throws Exception {
-        admin.tell("POST", "buckets", bucket, "search-index", "rebuild");
+        admin.submit("POST", "buckets", bucket, "search-index", "rebuild");
         load.turn.await(
                 "the index is ready",
                 () -> admin.get("buckets", bucket, "search-index")

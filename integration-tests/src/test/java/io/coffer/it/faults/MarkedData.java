@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;
@@ -174,8 +174,8 @@ final class MarkedData implements AutoCloseable {
             String seed = json(owner.admin("POST", "/v1/second-factor").send())
                     .required("seed")
                     .asString();
-            String code = new Seed(marks.note("seed of a second factor", seed))
-                    .code(System.currentTimeMillis() / Seed.STEP_MILLIS);
+            String code = new TotpSecret(marks.note("seed of a second factor", seed))
+                    .code(System.currentTimeMillis() / TotpSecret.STEP_MILLIS);
             JsonNode enabled = json(owner.admin("POST", "/v1/second-factor/enable")
                     .body("{\"code\": \"" + code + "\"}")
                     .send());

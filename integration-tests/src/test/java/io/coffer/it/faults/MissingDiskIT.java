@@ -85,7 +85,7 @@ class MissingDiskIT {
                     status(store).get("troubledDisks").get(0).get("diskId").asString();
             assertThat(b).doesNotExist();
             try (AdminClient admin = admin(store)) {
-                admin.tell("POST", "disks", lost, "replace");
+                admin.submit("POST", "disks", lost, "replace");
             }
             awaiting().until(() -> isWhole(store));
             awaiting().until(() -> status(store).get("troubledDisks").isEmpty());

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
-import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.release.ManualPage;

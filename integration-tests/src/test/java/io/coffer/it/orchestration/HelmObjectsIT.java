@@ -174,7 +174,8 @@ final class HelmObjectsIT {
             assertThat(api.get(CORE + "configmaps/coffer-dashboard")
                             .at("/data/coffer.json")
                             .asString())
-                    .isEqualTo(Files.readString(Path.of(CHART, "../../processes/src/main/resources/grafana/coffer.json")));
+                    .isEqualTo(
+                            Files.readString(Path.of(CHART, "../../processes/src/main/resources/grafana/coffer.json")));
 
             assertThat(spec(api, "gateway.networking.k8s.io", "httproutes/coffer-swift")
                             .findValuesAsString("port"))

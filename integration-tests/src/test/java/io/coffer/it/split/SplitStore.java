@@ -119,14 +119,14 @@ final class SplitStore implements AutoCloseable {
                 .run(cluster, new Node(node, "site/rack/node", ""), data.disks(), POLICY)
                 .root()
                 .id();
-        tell(new NodeCommand.RegisterNode(
+        execute(new NodeCommand.RegisterNode(
                 new Node(metaserver, Node.Role.METASERVER, "", "site/rack/node", "", "", Node.State.UP, false)));
         for (MetadataGroup group : bucketGroups) {
-            tell(new NodeCommand.SetGroup(group));
+            execute(new NodeCommand.SetGroup(group));
         }
     }
 
-    private void tell(SystemGroupCommand<?> command) {
+    private void execute(SystemGroupCommand<?> command) {
         meta.client()
                 .submit(GroupId.SYSTEM, RequestId.create(System.currentTimeMillis(), random), command)
                 .join();
@@ -189,7 +189,7 @@ final class SplitStore implements AutoCloseable {
                         new ConsoleSettings(),
                         new LockSettings(),
                         Gateway.Patience.DEFAULT),
-                new Gateway.Parts(
+                new Gateway.Dependencies(
                         new CountedMetadata(meta.client(), metadataCalls),
                         node -> Optional.of(chunks),
                         (volume, extent, index) -> {},

@@ -64,7 +64,7 @@ final class Interventions {
         // A verdict that is on its way was reached before the promise.
         if (map().nodes().get(id).state() != Node.State.LOST && !cluster.isWatchingNodes()) {
             long until = cluster.network.time.millis() + duration.toMillis();
-            cluster.metadata.tell(SetNodeMaintenance.of(map(), id, until));
+            cluster.metadata.execute(SetNodeMaintenance.of(map(), id, until));
             promisedUntilMillis.put(id, until);
             node.kill();
         }
@@ -74,7 +74,7 @@ final class Interventions {
     void end(SimulatedNode node) {
         Node known = map().nodes().get(node.self.id());
         if (known != null && known.isInMaintenance()) {
-            cluster.metadata.tell(SetNodeMaintenance.of(map(), known.id(), 0));
+            cluster.metadata.execute(SetNodeMaintenance.of(map(), known.id(), 0));
         }
         promisedUntilMillis.remove(node.self.id());
         for (Disk disk : disksOf(node)) {
@@ -92,7 +92,7 @@ final class Interventions {
 
     private void setClass(Disk disk, DiskClass wanted) {
         if (!disk.diskClass().equals(wanted)) {
-            cluster.metadata.tell(new NodeCommand.SetDiskClass(disk.id(), wanted));
+            cluster.metadata.execute(new NodeCommand.SetDiskClass(disk.id(), wanted));
             if (!cluster.network.chaos
                     && map().volumesOn(disk.id()).stream()
                             .anyMatch(volume -> !volume.diskClass().equals(wanted))) {
@@ -102,7 +102,7 @@ final class Interventions {
     }
 
     private void setDraining(Disk disk, boolean draining) {
-        cluster.metadata.tell(new NodeCommand.SetDiskDraining(disk.id(), draining));
+        cluster.metadata.execute(new NodeCommand.SetDiskDraining(disk.id(), draining));
     }
 
     /** Only the members of a lost node are rebuilt, so a node in maintenance must not be lost unless safety demands it. */
@@ -151,7 +151,7 @@ final class Interventions {
                 map().volumes().values().stream().flatMap(Volume::usedDisks).anyMatch(disk.id()::equals)
                         ? "the drain of disk " + disk.id() + " does not finish"
                         : null);
-        cluster.metadata.tell(new NodeCommand.RemoveDisk(disk.id()));
+        cluster.metadata.execute(new NodeCommand.RemoveDisk(disk.id()));
         node.kill();
         node.disks.replaceAll(
                 content -> content.id.equals(disk.id()) ? cluster.newDisk(content.wantedClass()) : content);

@@ -55,7 +55,7 @@ final class LostBacklogSim {
                     .as("the destroyed disks may still return with the backlog")
                     .isFalse();
 
-            destroyed.forEach(disk -> cluster.metadata.tell(
+            destroyed.forEach(disk -> cluster.metadata.execute(
                     new NodeCommand.RegisterDisk(new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, 0, 0), 0)));
             repair(run, arrived);
             assertThat(cluster.isHealthy()).isTrue();

@@ -96,7 +96,7 @@ final class RebuildTimeSim {
 
         simulation.run(_ -> {
             paces.keySet().forEach(node -> startRepair(node, chunks, speedup));
-            metadata.tell(new NodeCommand.ReportDisk(lost, Disk.State.FAILED, DISK_BYTES, 0, 0));
+            metadata.execute(new NodeCommand.ReportDisk(lost, Disk.State.FAILED, DISK_BYTES, 0, 0));
             replaceUntilHealthy(2 * planned / speedup);
             double taken = simulation.nanos() / 1e9 * speedup;
             running = false;
@@ -117,7 +117,7 @@ final class RebuildTimeSim {
     }
 
     private void addHardware(int nodes, int disks, long bandwidth) {
-        metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
+        metadata.execute(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
         for (int number = 0; number < nodes; number++) {
             Node node = new Node(new NodeId(new UUID(1, number)), "site/rack/host" + number, "");
             metadata.given().node(node);
@@ -152,7 +152,7 @@ final class RebuildTimeSim {
         Set<VolumeId> closing = Set.of();
         for (long oldest = 1; ; oldest++) {
             for (Volume volume : VolumePlan.missing(map, kind, closing, List.of(), Integer.MAX_VALUE)) {
-                metadata.tell(new VolumeCommand.CreateVolume(volume));
+                metadata.execute(new VolumeCommand.CreateVolume(volume));
                 map = metadata.map();
                 for (DiskId disk : volume.disks()) {
                     if (map.volumesOn(disk).size() == MemberSizes.MEMBERS_PER_DISK) {
@@ -160,7 +160,7 @@ final class RebuildTimeSim {
                     }
                 }
             }
-            closing.forEach(id -> metadata.tell(
+            closing.forEach(id -> metadata.execute(
                     new VolumeCommand.UpdateVolume(map.volumes().get(id).with(Volume.State.CLOSED), 1)));
             map = metadata.map();
             closing = Set.of(new VolumeId(oldest));

@@ -68,8 +68,8 @@ final class Rewriting {
 
     private void changePolicy() {
         ProtectionPolicy policy = current.equals(copies) ? cluster.policy : copies;
-        cluster.metadata.tell(new ProtectionCommand.CreatePolicy(policy));
-        cluster.metadata.tell(new ConversionCommand.ConvertBucket(cluster.bucket.id(), policy.name()));
+        cluster.metadata.execute(new ProtectionCommand.CreatePolicy(policy));
+        cluster.metadata.execute(new ConversionCommand.ConvertBucket(cluster.bucket.id(), policy.name()));
         current = policy;
     }
 

@@ -176,9 +176,9 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     }
 
     private Bucket found() {
-        metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
-        metadata.tell(new AccountCommand.CreateAccount(OWNER, "0".repeat(64), "root", "", true));
-        metadata.tell(new ProtectionCommand.CreatePolicy(policy));
+        metadata.execute(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
+        metadata.execute(new AccountCommand.CreateAccount(OWNER, "0".repeat(64), "root", "", true));
+        metadata.execute(new ProtectionCommand.CreatePolicy(policy));
         return metadata.given().bucket("bucket", OWNER);
     }
 
@@ -263,10 +263,10 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
                     ? VolumePlan.missing(map, kind, Set.of(), spare, FEW_VOLUMES - open)
                     : List.<Volume>of()) {
                 if (volume.state() == Volume.State.CLOSED) {
-                    metadata.tell(new VolumeCommand.UpdateVolume(volume.with(Volume.State.OPEN), volume.epoch()));
+                    metadata.execute(new VolumeCommand.UpdateVolume(volume.with(Volume.State.OPEN), volume.epoch()));
                     network.tally.saw(Tally.Seen.VOLUME_REOPENED);
                 } else {
-                    metadata.tell(new VolumeCommand.CreateVolume(volume));
+                    metadata.execute(new VolumeCommand.CreateVolume(volume));
                 }
             }
         }
@@ -351,7 +351,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
                 Node.State state = node.answers() ? Node.State.UP : isAwaited ? Node.State.DOWN : Node.State.LOST;
                 if (known != null && state != known.state()) {
                     beforeVerdict.run();
-                    calls.tell(GroupId.SYSTEM, new NodeCommand.SetNodeState(node.self.id(), state));
+                    calls.submit(GroupId.SYSTEM, new NodeCommand.SetNodeState(node.self.id(), state));
                 }
             }
         });
@@ -389,7 +389,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
                 .sorted(Comparator.comparing(disk -> disk.id().value()))
                 .toList();
         for (Disk disk : named) {
-            metadata.tell(
+            metadata.execute(
                     new NodeCommand.RegisterDisk(new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, 0, 0), 0));
         }
         return !named.isEmpty();
@@ -398,7 +398,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     void drain(SimulatedNode node, boolean draining) {
         Node known = metadata.map().nodes().get(node.self.id());
         if (known != null && known.draining() != draining) {
-            metadata.tell(new NodeCommand.SetNodeDraining(node.self.id(), draining));
+            metadata.execute(new NodeCommand.SetNodeDraining(node.self.id(), draining));
         }
     }
 

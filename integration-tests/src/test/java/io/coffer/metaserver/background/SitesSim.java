@@ -257,7 +257,7 @@ final class SitesSim {
                 Ledger.Extent extent = cluster.ledger.extents().getFirst();
                 Volume volume =
                         cluster.metadata.map().volumes().get(extent.slice().volume());
-                cluster.metadata.tell(new VolumeCommand.MarkBehind(IntStream.range(
+                cluster.metadata.execute(new VolumeCommand.MarkBehind(IntStream.range(
                                 0, volume.members().size())
                         .filter(volume.scheme()::isAsync)
                         .mapToObj(slot -> new MissedWrite(volume.id(), volume.epoch(), slot, run.network.time.millis()))

@@ -100,7 +100,7 @@ public final class ClusterBackground implements Closeable, Measured {
                 .late(members::lateness);
         SplitCounts counts = new SplitCounts();
         GroupSplitter splitter = new GroupSplitter(
-                new GroupSplit.Parts(calls, here, hosts, movers, ticker, settings.splits(), counts), groups);
+                new GroupSplit.Dependencies(calls, here, hosts, movers, ticker, settings.splits(), counts), groups);
         Job splits = Job.of(
                         JobKind.GROUP_SPLITS,
                         GroupMigration.after(calls, splitter),

@@ -74,12 +74,12 @@ public final class ClusterBootstrap {
         long startRevision = calls.map().revision();
         new OrphanNotes(calls).compare(disks);
         GroupVersions.begin(calls, KnownVersions.OWN);
-        calls.tell(GroupId.SYSTEM, new InitializeCluster(cluster));
+        calls.submit(GroupId.SYSTEM, new InitializeCluster(cluster));
         Account root = new RootAccount(calls, random).find();
         register(node, disks, startRevision);
         List<Volume> wider = VolumeWidening.of(calls.map(), configured);
         for (Volume volume : wider) {
-            calls.tell(GroupId.SYSTEM, new UpdateVolume(volume, volume.epoch()));
+            calls.submit(GroupId.SYSTEM, new UpdateVolume(volume, volume.epoch()));
         }
         if (!wider.isEmpty()) {
             LOG.info("adding copies to {} existing volumes, as policy {} requires", wider.size(), policy);
@@ -114,7 +114,7 @@ public final class ClusterBootstrap {
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterMap map = calls.map();
         if (!node.equals(map.nodes().get(node.id()))) {
-            calls.tell(GroupId.SYSTEM, new RegisterNode(node));
+            calls.submit(GroupId.SYSTEM, new RegisterNode(node));
         }
         for (DiskStatus status : disks) {
             Disk disk = status.toDisk(node.id());
@@ -122,10 +122,10 @@ public final class ClusterBootstrap {
                 LOG.info("registering disk {} at {}", disk.id(), disk.path());
             }
             // Known or not: it may have been away, or be an old image of itself, so its members compare themselves.
-            calls.tell(GroupId.SYSTEM, new RegisterDisk(disk, status.sequence()));
+            calls.submit(GroupId.SYSTEM, new RegisterDisk(disk, status.sequence()));
             Disk known = map.disks().getOrDefault(disk.id(), disk);
             if (status.obeyedRevision() > startRevision && !known.diskClass().equals(disk.diskClass())) {
-                calls.tell(GroupId.SYSTEM, new NodeCommand.SetDiskClass(disk.id(), disk.diskClass()));
+                calls.submit(GroupId.SYSTEM, new NodeCommand.SetDiskClass(disk.id(), disk.diskClass()));
             }
         }
         giveUpAbsent(map, node, disks);
@@ -142,7 +142,7 @@ public final class ClusterBootstrap {
                     && known.state() != Disk.State.FAILED
                     && disks.stream().noneMatch(status -> status.disk().equals(known.id()))) {
                 LOG.warn("disk {}, last at {}, is not there any more", known.id(), known.path());
-                calls.tell(
+                calls.submit(
                         GroupId.SYSTEM,
                         new ReportDisk(known.id(), Disk.State.FAILED, known.totalBytes(), known.freeBytes(), 0));
             }

@@ -38,11 +38,11 @@ public final class ClusterFoundation {
     public Account run(ClusterId cluster, Node self, KnownVersions versions)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         GroupVersions.begin(calls, versions);
-        calls.tell(GroupId.SYSTEM, new InitializeCluster(cluster));
+        calls.submit(GroupId.SYSTEM, new InitializeCluster(cluster));
         Account root = new RootAccount(calls, random).find();
-        calls.tell(GroupId.SYSTEM, new RegisterNode(self));
+        calls.submit(GroupId.SYSTEM, new RegisterNode(self));
         if (!calls.map().groups().containsKey(GroupId.SYSTEM)) {
-            calls.tell(GroupId.SYSTEM, new SetGroup(new MetadataGroup(GroupId.SYSTEM, List.of(self.id()))));
+            calls.submit(GroupId.SYSTEM, new SetGroup(new MetadataGroup(GroupId.SYSTEM, List.of(self.id()))));
         }
         return root;
     }

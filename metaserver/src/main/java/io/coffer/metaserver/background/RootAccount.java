@@ -45,7 +45,7 @@ final class RootAccount {
         random.nextBytes(canonicalId);
         String id = "%012d".formatted(random.nextLong(1, ACCOUNT_IDS));
         LOG.info("creating the root account {}", id);
-        return calls.tell(
+        return calls.submit(
                         GroupId.SYSTEM,
                         new CreateAccount(new AccountId(id), HexFormat.of().formatHex(canonicalId), NAME, "", true))
                 .account();

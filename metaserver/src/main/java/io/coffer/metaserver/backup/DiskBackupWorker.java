@@ -93,7 +93,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private final LongAdder imageRounds = metrics.counter(
             "coffer.backup.disks.images", "Times that this server has taken images for the backup on the data disks");
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Changes changes;
     private final Signal ended = new Signal();
     private final CopyVerification verification = new CopyVerification(ended);
@@ -123,7 +123,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private boolean hasWork;
 
     /** The dependencies of the backup on the data disks. */
-    public record Parts(
+    public record Dependencies(
             BackupSource source,
             DiskBackups values,
             BackupJobs jobs,
@@ -140,10 +140,10 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
         }
     }
 
-    public DiskBackupWorker(Scheduler scheduler, Parts parts) {
-        this.parts = parts;
-        this.changes = parts.source.meta().client().changes();
-        this.shipper = new LogShipper(parts.source.meta().cuts(), changes, parts.clock);
+    public DiskBackupWorker(Scheduler scheduler, Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.changes = dependencies.source.meta().client().changes();
+        this.shipper = new LogShipper(dependencies.source.meta().cuts(), changes, dependencies.clock);
         this.shipping = scheduler.start(shipper.job());
         metrics.gauge(
                 "coffer.backup.disks.behind.seconds",
@@ -153,30 +153,33 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 "coffer.backup.disks.verified.age.seconds",
                 "The time since the backup on the data disks was read back; NaN if it never was",
                 () -> known.verifiedMillis() == 0 ? Double.NaN : secondsSince(known.verifiedMillis()));
-        this.polling = scheduler.start(
-                Job.every(JobKind.DISK_BACKUP, () -> copies.isEmpty() ? STANDBY_POLL_INTERVAL : POLL_INTERVAL, this::keepCopies)
-                        .watching(Changes.Kind.DATA)
-                        .awakeWhile(() -> hasWork)
-                        .wokenBy(ended)
-                        .abandonedAfter(CLOSE_PATIENCE));
+        this.polling = scheduler.start(Job.every(
+                        JobKind.DISK_BACKUP,
+                        () -> copies.isEmpty() ? STANDBY_POLL_INTERVAL : POLL_INTERVAL,
+                        this::keepCopies)
+                .watching(Changes.Kind.DATA)
+                .awakeWhile(() -> hasWork)
+                .wokenBy(ended)
+                .abandonedAfter(CLOSE_PATIENCE));
     }
 
     private double secondsSince(long millis) {
-        return Math.max(0, parts.clock.millis() - millis) / 1000.0;
+        return Math.max(0, dependencies.clock.millis() - millis) / 1000.0;
     }
 
     private void keepCopies() throws BackupException {
         rounds.removeIf(DiskRound::hasEnded);
         rounds.forEach(DiskBackupWorker::keepImages);
-        Optional<Bound<RecoveryKeys>> keys = parts.values.boundKeys();
-        known = keys.isPresent() ? parts.values.state() : DiskBackupState.NONE;
+        Optional<Bound<RecoveryKeys>> keys = dependencies.values.boundKeys();
+        known = keys.isPresent() ? dependencies.values.state() : DiskBackupState.NONE;
         lastKeys = keys;
         if (keys.isPresent() && !hasLog()) {
-            version = parts.values
+            version = dependencies
+                    .values
                     .ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
                     .version();
         }
-        ClusterMap map = parts.map.get();
+        ClusterMap map = dependencies.map.get();
         if (keys.isEmpty() || !isWriter(known, map)) {
             abandonAll();
             hasWork = false;
@@ -186,7 +189,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             pause(map);
             return;
         }
-        if (keys.get().value().generation() != generation || !known.writer().equals(Optional.of(parts.self()))) {
+        if (keys.get().value().generation() != generation || !known.writer().equals(Optional.of(dependencies.self()))) {
             abandonAll();
             generation = keys.get().value().generation();
             marked = null;
@@ -199,7 +202,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             begin(outdated, reachable);
         }
         publish(reachable, known.marks());
-        verification.beginIfDue(reachable, known, generation, parts.clock.millis());
+        verification.beginIfDue(reachable, known, generation, dependencies.clock.millis());
         hasWork = !outdated.isEmpty()
                 || awaitsMarks
                 || known.behindSinceMillis() != 0
@@ -210,7 +213,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     }
 
     private void requireImages(boolean areCurrent, List<DiskCopy> reachable) throws BackupException {
-        long now = parts.clock.millis();
+        long now = dependencies.clock.millis();
         if (areCurrent || (problem.isEmpty() && reachable.stream().noneMatch(DiskCopy::haveImagesFailed))) {
             imagesFailingSinceMillis = 0;
         } else if (imagesFailingSinceMillis == 0) {
@@ -224,12 +227,12 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private void pause(ClusterMap map) throws BackupException {
         abandonAll();
         hasWork = true;
-        long now = parts.clock.millis();
-        known = parts.values.changeState(stored -> isWriter(stored, map) ? stored.paused(now) : stored);
+        long now = dependencies.clock.millis();
+        known = dependencies.values.changeState(stored -> isWriter(stored, map) ? stored.paused(now) : stored);
     }
 
     private boolean isWriter(DiskBackupState state, ClusterMap map) {
-        return state.writerOn(map).equals(Optional.of(parts.self()));
+        return state.writerOn(map).equals(Optional.of(dependencies.self()));
     }
 
     private static void keepImages(DiskRound round) {
@@ -242,7 +245,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     /** Returns the copies whose disks answer. */
     private synchronized List<DiskCopy> place(Bound<RecoveryKeys> keys, ClusterMap map) {
-        long now = parts.clock.millis();
+        long now = dependencies.clock.millis();
         avoidedSince.values().removeIf(since -> Math.abs(now - since) > AVOIDED_FOR.toMillis());
         copies.forEach((disk, copy) -> {
             if (copy.isAbsentSince(now - ABSENT_AFTER.toMillis())) {
@@ -281,12 +284,12 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private DiskCopy newCopy(Bound<RecoveryKeys> keys, ClusterMap map, Disk disk) {
         verify(keys.value().generation() == generation, "a copy would be written under the key of another generation");
         verify(!clearing.contains(disk.id()), "a copy would be written to a disk that is being cleared");
-        RemoteBackupDisk files = parts.disk(map, disk, generation);
+        RemoteBackupDisk files = dependencies.disk(map, disk, generation);
         return new DiskCopy(
                 files,
                 keys,
-                parts.source,
-                new CopyLog(files, keys.value(), parts.source.meta().cuts(), writtenBytes::add, ended::raise),
+                dependencies.source,
+                new CopyLog(files, keys.value(), dependencies.source.meta().cuts(), writtenBytes::add, ended::raise),
                 !known.disks().contains(disk.id()));
     }
 
@@ -302,7 +305,8 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             if (last == null
                     || !last.coversAll(map.bucketGroups())
                     || (isOutdated && System.nanoTime() - last.nanos() >= ROUND_INTERVAL.toNanos())) {
-                marked = new DiskRound.Moment(parts.clock.millis(), System.nanoTime(), parts.jobs.readMarks());
+                marked = new DiskRound.Moment(
+                        dependencies.clock.millis(), System.nanoTime(), dependencies.jobs.readMarks());
             }
         } catch (BackupException e) {
             // A group that does not answer also stops the cuts, and the stored state must say so.
@@ -326,7 +330,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 passed.put(written.get(), hasPassed(written.get()));
             }
             boolean isDue = hasLog()
-                    ? copy.log().needsImages(parts.clock.millis())
+                    ? copy.log().needsImages(dependencies.clock.millis())
                     : written.map(passed::get).orElse(true);
             if (!copy.isWriting() && (isDue || copy.isIncomplete())) {
                 outdated.add(copy);
@@ -349,7 +353,8 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
             return true;
         }
         for (Map.Entry<GroupId, Long> mark : moment.marks().entrySet()) {
-            if (parts.values
+            if (dependencies
+                            .values
                             .ask(mark.getKey(), new ReclaimQuery.MeasureQueue(mark.getValue()))
                             .bytes()
                     > 0) {
@@ -366,16 +371,18 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     private void begin(List<DiskCopy> outdated, List<DiskCopy> reachable) throws BackupException {
         checkState(!outdated.isEmpty(), "no copy would release the images");
         long begunNanos = System.nanoTime();
-        long millis = parts.clock.millis();
+        long millis = dependencies.clock.millis();
         outdated.forEach(copy -> copy.noteAttempt(millis));
         publish(reachable, known.marks());
         try {
-            Map<GroupId, Long> marks = parts.jobs.readMarks();
+            Map<GroupId, Long> marks = dependencies.jobs.readMarks();
             if (known.marks().isEmpty()) {
                 publish(reachable, marks);
             }
             DiskRound round = new DiskRound(
-                    parts.source.meta().takeImages(), new DiskRound.Moment(millis, begunNanos, marks), outdated.size());
+                    dependencies.source.meta().takeImages(),
+                    new DiskRound.Moment(millis, begunNanos, marks),
+                    outdated.size());
             rounds.add(round);
             imageRounds.increment();
             problem = "";
@@ -393,7 +400,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
 
     /** Stores the state of the oldest reachable copy. */
     private void publish(List<DiskCopy> reachable, Map<GroupId, Long> marks) throws BackupException {
-        long now = parts.clock.millis();
+        long now = dependencies.clock.millis();
         Optional<DiskRound.Moment> oldest = reachable.stream()
                 .flatMap(copy -> copy.written().stream())
                 .min(Comparator.comparingLong(DiskRound.Moment::nanos))
@@ -409,7 +416,7 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                         .orElse(0);
         long complete = oldest.isPresent() ? generation : known.generation();
         DiskBackupState next = new DiskBackupState(
-                Optional.of(parts.self()),
+                Optional.of(dependencies.self()),
                 complete,
                 copies.keySet().stream()
                         .sorted(Comparator.comparing(DiskId::value))
@@ -421,8 +428,8 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
                 describe(reachable, behindSince),
                 known.cleared());
         if (!next.equals(known)) {
-            ClusterMap map = parts.map.get();
-            known = parts.values.changeState(
+            ClusterMap map = dependencies.map.get();
+            known = dependencies.values.changeState(
                     stored -> isWriter(stored, map) ? next.withCleared(stored.cleared()) : stored);
         }
     }
@@ -526,9 +533,9 @@ public final class DiskBackupWorker implements AutoCloseable, Measured {
     }
 
     private void nameSuccessor() {
-        ClusterMap map = parts.map.get();
+        ClusterMap map = dependencies.map.get();
         try {
-            var _ = parts.values.changeState(stored -> isWriter(stored, map) ? stored.handedOver(map) : stored);
+            var _ = dependencies.values.changeState(stored -> isWriter(stored, map) ? stored.handedOver(map) : stored);
         } catch (BackupException e) {
             LOG.debug("the backup has no named successor", e);
         }

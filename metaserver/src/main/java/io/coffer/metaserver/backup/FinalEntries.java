@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * Adds the entries that the backup on the data disks may lack when a metaserver stops in order. It needs no other metaserver, so it also works for
  * the last one. Close it after the groups, which then acknowledge nothing more, and before the dataserver of the same process.
  */
-public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker) implements AutoCloseable {
+public record FinalEntries(DiskBackupWorker.Dependencies dependencies, DiskBackupWorker worker)
+        implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FinalEntries.class);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
@@ -44,9 +45,9 @@ public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker
 
     @Override
     public void close() throws InterruptedException {
-        ClusterMap map = parts.map().get();
+        ClusterMap map = dependencies.map().get();
         Optional<Place> place = worker.finalPlace();
-        Node self = map.nodes().get(parts.self());
+        Node self = map.nodes().get(dependencies.self());
         if (place.isEmpty() || self == null || place.get().state.disks().isEmpty()) {
             return;
         }
@@ -59,7 +60,7 @@ public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker
             }
         }
         List<Disk> disks = disks(map, self, place.get().state);
-        long millis = parts.clock().millis();
+        long millis = dependencies.clock().millis();
         BlockingQueue<Boolean> outcomes = new LinkedBlockingQueue<>();
         for (Disk disk : disks) {
             Thread.ofPlatform()
@@ -103,20 +104,23 @@ public record FinalEntries(DiskBackupWorker.Parts parts, DiskBackupWorker worker
      * those of the copies belong to the backup's writer.
      */
     private boolean write(Place place, ClusterMap map, Disk disk, long millis) {
-        RemoteBackupDisk files = parts.disk(map, disk, place.keys.value().generation());
+        RemoteBackupDisk files = dependencies.disk(map, disk, place.keys.value().generation());
         try {
             BackupRepository repository = place.state.disks().contains(disk.id())
                     ? BackupRepository.openToRead(
                             files, place.keys.value().key().backupKey())
                     : DiskCopy.open(
-                            files, place.keys.value(), parts.source().identity().cluster(), millis);
+                            files,
+                            place.keys.value(),
+                            dependencies.source().identity().cluster(),
+                            millis);
             AtomicLong number = new AtomicLong(millis);
             LogWriter writer = new LogWriter(
                     files,
                     repository.key(),
                     () -> BackupLog.segmentName(
                             BackupLog.STOPS, number.getAndIncrement(), ThreadLocalRandom.current()));
-            writer.finish(parts.source().meta().logs().readUnsaved(writer, millis, place.version));
+            writer.finish(dependencies.source().meta().logs().readUnsaved(writer, millis, place.version));
             return true;
         } catch (IOException | RuntimeException e) {
             LOG.debug("{} has not taken the last entries", files, e);

@@ -55,7 +55,7 @@ public final class SeedKeeper {
     private static final Duration CHECKED_EVERY = Duration.ofDays(1);
     private static final int DISKS_AT_ONCE = 16;
 
-    private final DiskBackupWorker.Parts parts;
+    private final DiskBackupWorker.Dependencies dependencies;
     private final DiskBackupWorker writer;
     private final HostSettings hosts;
 
@@ -76,8 +76,8 @@ public final class SeedKeeper {
         boolean update(ClusterMap map) throws BackupException;
     }
 
-    public SeedKeeper(DiskBackupWorker.Parts parts, DiskBackupWorker writer, HostSettings hosts) {
-        this.parts = parts;
+    public SeedKeeper(DiskBackupWorker.Dependencies dependencies, DiskBackupWorker writer, HostSettings hosts) {
+        this.dependencies = dependencies;
         this.writer = writer;
         this.hosts = hosts;
     }
@@ -91,10 +91,10 @@ public final class SeedKeeper {
 
     private void updateDisks() throws BackupException {
         hasWork = false;
-        ClusterMap map = parts.map().get();
-        Optional<Bound<RecoveryKeys>> stored = parts.values().boundKeys();
-        DiskBackupState state = parts.values().state();
-        if (!state.writerOn(map).equals(Optional.of(parts.self()))) {
+        ClusterMap map = dependencies.map().get();
+        Optional<Bound<RecoveryKeys>> stored = dependencies.values().boundKeys();
+        DiskBackupState state = dependencies.values().state();
+        if (!state.writerOn(map).equals(Optional.of(dependencies.self()))) {
             visits.clear();
             return;
         }
@@ -110,7 +110,7 @@ public final class SeedKeeper {
             return;
         }
         RecoveryKeys keys = stored.get().value();
-        ByteBuffer authority = parts.values().value(ValueNames.AUTHORITY);
+        ByteBuffer authority = dependencies.values().value(ValueNames.AUTHORITY);
         // The cluster key is read after the authority, so that a renewed authority is never written under the former
         // recovery key.
         Optional<ClusterKey> clusterKey = stored.get().clusterKey();
@@ -118,7 +118,8 @@ public final class SeedKeeper {
             hasWork = true;
             return;
         }
-        int version = parts.values()
+        int version = dependencies
+                .values()
                 .ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
                 .version();
         Seed seed = unlessEqual(new Seed(
@@ -128,9 +129,9 @@ public final class SeedKeeper {
                 version,
                 map,
                 CopyPlacement.copies(map),
-                parts.values().hosts(),
-                parts.values().value(ValueNames.SHARED_ADDRESSES)));
-        long now = parts.clock().millis();
+                dependencies.values().hosts(),
+                dependencies.values().value(ValueNames.SHARED_ADDRESSES)));
+        long now = dependencies.clock().millis();
         boolean proven = state.generation() == keys.generation() && state.verifiedMillis() != 0;
         Set<DiskId> leaving =
                 new HashSet<>(version < KnownVersions.RELEASE_0_6 ? Set.of() : CopyPlacement.drained(map));
@@ -153,7 +154,7 @@ public final class SeedKeeper {
                 .filter(disk -> CopyPlacement.answers(map, disk) && !isVisited(disk, wanted.apply(disk), now))
                 .toList();
         Parallel.forEach("seeds", DISKS_AT_ONCE, due, disk -> {
-            RemoteBackupDisk files = parts.disk(map, disk, keys.generation());
+            RemoteBackupDisk files = dependencies.disk(map, disk, keys.generation());
             try {
                 visit(disk.id(), files, wanted.apply(disk), keys.key(), state.behindSinceMillis() == 0, now);
             } catch (IOException e) {
@@ -182,12 +183,15 @@ public final class SeedKeeper {
 
     /** Destroys all copies and seeds on a drained disk, and records that. Returns the problem, if there is one. */
     private Optional<String> clear(ClusterMap map, Disk disk, RecoveryKeys keys, long now) {
-        RemoteBackupDisk files = parts.disk(map, disk, keys.generation());
+        RemoteBackupDisk files = dependencies.disk(map, disk, keys.generation());
         try {
             List<Long> earlier = earlier(files, keys.generation());
             for (long generation : earlier) {
                 if (now < keys.keepEarlierUntilMillis()
-                        && !parts.disk(map, disk, generation).list("backups").isEmpty()) {
+                        && !dependencies
+                                .disk(map, disk, generation)
+                                .list("backups")
+                                .isEmpty()) {
                     return Optional.of(
                             "%s keeps the backup from before the last restore until %s, or until the recovery key is replaced"
                                     .formatted(files, Instant.ofEpochSecond(keys.keepEarlierUntilMillis() / 1000)));
@@ -208,8 +212,9 @@ public final class SeedKeeper {
     }
 
     private void changeCleared(UnaryOperator<Stream<DiskId>> change) throws BackupException {
-        var _ = parts.values()
-                .changeState(stored -> stored.writer().equals(Optional.of(parts.self()))
+        var _ = dependencies
+                .values()
+                .changeState(stored -> stored.writer().equals(Optional.of(dependencies.self()))
                         ? stored.withCleared(
                                 change.apply(stored.cleared().stream()).toList())
                         : stored);

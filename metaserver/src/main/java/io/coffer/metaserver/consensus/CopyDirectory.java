@@ -145,7 +145,7 @@ final class CopyDirectory {
     }
 
     /** The same without waiting for the disk, which may fail. */
-    void tell(CopyRecord record) {
+    void writeInBackground(CopyRecord record) {
         start(writing(record, true));
     }
 

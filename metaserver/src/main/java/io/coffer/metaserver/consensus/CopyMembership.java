@@ -84,7 +84,7 @@ final class CopyMembership {
 
     /** Writes the first record of this start. */
     void begin() throws IOException {
-        tellUnaware();
+        informUnaware();
         begun = true;
         // A directory that was always alone has no record.
         if (!others.isEmpty() || live.isThere()) {
@@ -93,7 +93,7 @@ final class CopyMembership {
     }
 
     /** Applies the rule of {@link #drop} to the members that were lost before the first record. */
-    private void tellUnaware() throws IOException {
+    private void informUnaware() throws IOException {
         Set<UUID> aware = new HashSet<>(CopyDirectory.idsOf(members()));
         IOException failure = null;
         for (CopyDirectory lost : unaware) {
@@ -222,7 +222,7 @@ final class CopyMembership {
                     }
                     write();
                     // One that is only slow lacks something from now on, and may be all that is left after a crash.
-                    directory.tell(record(directory));
+                    directory.writeInBackground(record(directory));
                 } else {
                     unaware.add(directory);
                 }

@@ -45,8 +45,12 @@ public record DrivenRenewal(Prepared prepared, CertificateAuthority authority, C
         verify(next.id().equals(now.id()), "the new secrets belong to another renewal");
         verify(advance == 0 || advance == 1, "a renewal cannot go from %s to %s", now.step(), next.step());
         for (Renewal.Member member : next.members()) {
-            String known = now.member(member.node()).map(Renewal.Member::fingerprint).orElse("");
-            verify(known.isEmpty() || known.equals(member.fingerprint()), "node %s would get a second key", member.node());
+            String known =
+                    now.member(member.node()).map(Renewal.Member::fingerprint).orElse("");
+            verify(
+                    known.isEmpty() || known.equals(member.fingerprint()),
+                    "node %s would get a second key",
+                    member.node());
         }
         return new DrivenRenewal(
                 new Prepared(next, prepared.rootAccessKey(), prepared.rootSecretKey(), prepared.recoveryKey()),

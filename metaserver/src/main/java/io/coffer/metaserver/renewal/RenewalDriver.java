@@ -68,7 +68,7 @@ public final class RenewalDriver {
     private static final int MAX_PROBLEM = 500;
     private static final FollowResponse NOTHING = FollowResponse.getDefaultInstance();
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Work work;
     private final NamedValue<Optional<Renewal>, MetadataUnavailableException> stored;
     private final Signal reported = new Signal();
@@ -90,7 +90,7 @@ public final class RenewalDriver {
      * @param address the one at which other nodes call this metaserver
      * @param keys this metaserver's directory of keys
      */
-    public record Parts(
+    public record Dependencies(
             PeerIdentity self,
             String address,
             FileSystem keys,
@@ -112,11 +112,11 @@ public final class RenewalDriver {
         void wake(NodeId node);
     }
 
-    public RenewalDriver(Parts parts, Work work) throws IOException {
-        this.parts = parts;
+    public RenewalDriver(Dependencies dependencies, Work work) throws IOException {
+        this.dependencies = dependencies;
         this.work = work;
-        this.stored = Renewal.stored(parts.metadata);
-        this.driven = DrivenRenewal.load(parts.keys, parts.random).orElse(null);
+        this.stored = Renewal.stored(dependencies.metadata);
+        this.driven = DrivenRenewal.load(dependencies.keys, dependencies.random).orElse(null);
     }
 
     public Job job() {
@@ -136,10 +136,10 @@ public final class RenewalDriver {
     public Prepared prepare(Renewal.Scope scope, List<Member> trusted)
             throws IOException, MetadataUnavailableException, RefusedException {
         Member self = trusted.stream()
-                .filter(member -> member.node().equals(parts.self.node()))
+                .filter(member -> member.node().equals(dependencies.self.node()))
                 .findFirst()
                 .orElseThrow(() -> new IOException("it is not among the trusted nodes"));
-        if (parts.clusterKey.get().versions().size() == ClusterKey.MAX_VERSIONS) {
+        if (dependencies.clusterKey.get().versions().size() == ClusterKey.MAX_VERSIONS) {
             throw new IOException("the cluster key has reached its limit of " + ClusterKey.MAX_VERSIONS + " versions");
         }
         synchronized (leading) {
@@ -149,16 +149,16 @@ public final class RenewalDriver {
                             .isPresent()) {
                 throw new IOException("a renewal of all secrets is under way");
             }
-            long now = parts.clock.millis();
+            long now = dependencies.clock.millis();
             Renewal renewal = new Renewal(
-                    new UUID(parts.random.nextLong(), parts.random.nextLong()),
+                    new UUID(dependencies.random.nextLong(), dependencies.random.nextLong()),
                     scope,
                     self.node(),
                     self.from().isEmpty()
-                            ? parts.address
+                            ? dependencies.address
                             : new HostPort(
                                             self.from(),
-                                            HostPort.parse(parts.address).port())
+                                            HostPort.parse(dependencies.address).port())
                                     .toString(),
                     trusted.stream()
                             .map(member -> Member.trusted(member.node(), member.from()))
@@ -173,8 +173,9 @@ public final class RenewalDriver {
                     last.map(Renewal::secretsRenewedMillis).orElse(0L));
             DrivenRenewal made = new DrivenRenewal(
                     work.prepare(renewal),
-                    CertificateAuthority.make(parts.self.cluster(), parts.clock.now(), parts.random),
-                    ClusterKey.make(parts.random));
+                    CertificateAuthority.make(
+                            dependencies.self.cluster(), dependencies.clock.now(), dependencies.random),
+                    ClusterKey.make(dependencies.random));
             try {
                 beginStep(made);
                 stored.update(_ -> Optional.of(renewal));
@@ -202,7 +203,7 @@ public final class RenewalDriver {
         if (own == null || !isSame(last, own.renewal())) {
             forget();
             Optional<Renewal> orphan = last.filter(
-                    one -> one.isRunning() && !one.hasFailed() && one.driver().equals(parts.self.node()));
+                    one -> one.isRunning() && !one.hasFailed() && one.driver().equals(dependencies.self.node()));
             if (orphan.isPresent()) {
                 publish(orphan.get().failed("its driver has lost the new secrets"));
             }
@@ -262,7 +263,7 @@ public final class RenewalDriver {
                     case MASTER_KEYS ->
                         List.of(all.stream()
                                 .flatMap(id -> Stream.ofNullable(
-                                        parts.map.get().nodes().get(id)))
+                                        dependencies.map.get().nodes().get(id)))
                                 .filter(node -> node.role() == Node.Role.GATEWAY)
                                 .findFirst()
                                 .orElseThrow(() -> new IOException("no trusted host runs a gateway"))
@@ -278,7 +279,7 @@ public final class RenewalDriver {
                 || !(own.renewal().step() == RenewalStep.PREPARED || (awaited != null && awaited.isEmpty()))) {
             return false;
         }
-        beginStep(own.with(own.renewal().advanced(parts.clock.millis())));
+        beginStep(own.with(own.renewal().advanced(dependencies.clock.millis())));
         return true;
     }
 
@@ -290,7 +291,7 @@ public final class RenewalDriver {
     }
 
     private synchronized void keep(DrivenRenewal next) throws IOException {
-        next.save(parts.keys);
+        next.save(dependencies.keys);
         driven = next;
     }
 
@@ -298,7 +299,7 @@ public final class RenewalDriver {
         if (driven != null) {
             driven = null;
             awaited = null;
-            parts.keys.destroy(DrivenRenewal.FILE);
+            dependencies.keys.destroy(DrivenRenewal.FILE);
         }
     }
 
@@ -411,7 +412,7 @@ public final class RenewalDriver {
                 .setStep(step.name())
                 .setAuthority(ByteString.copyFrom(own.authority().certificate().getEncoded()));
         if (step == RenewalStep.PRESENT) {
-            Node listed = parts.map.get().nodes().get(node.node());
+            Node listed = dependencies.map.get().nodes().get(node.node());
             if (listed != null && listed.role() != node.role()) {
                 throw new CertificateException(label(node.node()) + " has another role");
             }
@@ -420,13 +421,13 @@ public final class RenewalDriver {
                             newKey(request),
                             node,
                             request.getHostsList(),
-                            parts.clock.now(),
+                            dependencies.clock.now(),
                             CertificateAuthority.NODE_LIFE)
                     .getEncoded()));
         }
         if ((step == RenewalStep.SHARE_KEY || step == RenewalStep.USE_KEY) && node.role() != Node.Role.DATASERVER) {
-            answer.setClusterKey(
-                    ByteString.copyFrom(parts.clusterKey.get().with(own.key()).bytes()));
+            answer.setClusterKey(ByteString.copyFrom(
+                    dependencies.clusterKey.get().with(own.key()).bytes()));
         }
         return answer.build();
     }
@@ -440,7 +441,7 @@ public final class RenewalDriver {
     }
 
     private String label(NodeId id) {
-        Node node = parts.map.get().nodes().get(id);
+        Node node = dependencies.map.get().nodes().get(id);
         return node == null ? id.toString() : node.label();
     }
 }

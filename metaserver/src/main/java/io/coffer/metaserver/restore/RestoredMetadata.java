@@ -160,7 +160,7 @@ public final class RestoredMetadata implements AutoCloseable {
             }
         }
         if (version() < version) {
-            tell(new ClusterCommand.RaiseClusterVersion(version));
+            apply(new ClusterCommand.RaiseClusterVersion(version));
         }
     }
 
@@ -325,7 +325,7 @@ public final class RestoredMetadata implements AutoCloseable {
     }
 
     /** Applies a command to the system group, durably. */
-    public void tell(SystemGroupCommand<?> command) throws RefusedException {
+    public void apply(SystemGroupCommand<?> command) throws RefusedException {
         var _ = new Calls().submit(command);
     }
 

@@ -73,7 +73,7 @@ public final class CallerRights implements ServerInterceptor {
                     .equals(MetadataGrpc.getExchangeMethod().getFullMethodName())) {
                 return new Checked<>(known, removed, call, next.startCall(call, headers));
             }
-            Removal.tell(call, known.node());
+            Removal.refuse(call, known.node());
             return new ServerCall.Listener<>() {};
         }
         if (FOR_EVERY_NODE.contains(service)) {
@@ -126,7 +126,7 @@ public final class CallerRights implements ServerInterceptor {
             }
             if (removed.test(caller.node()) && !acknowledgesRemoval(message)) {
                 refused = true;
-                Removal.tell(call, caller.node());
+                Removal.refuse(call, caller.node());
             } else if (mayAsk(caller, message)) {
                 super.onMessage(message);
             } else {
@@ -163,7 +163,7 @@ public final class CallerRights implements ServerInterceptor {
         public synchronized void sendMessage(R message) {
             if (!ended && removed.test(caller)) {
                 ended = true;
-                Removal.tell(delegate(), caller);
+                Removal.refuse(delegate(), caller);
             }
             if (!ended) {
                 super.sendMessage(message);

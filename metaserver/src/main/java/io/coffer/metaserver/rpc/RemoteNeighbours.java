@@ -33,7 +33,7 @@ public final class RemoteNeighbours implements ReachWatch.Caller {
                                 .withDeadlineAfter(RpcLimits.PEER_CALL.toMillis(), TimeUnit.MILLISECONDS)
                                 .reach(encode(report), answer))
                 .whenComplete((_, failure) -> {
-                    if (failure != null && Removal.isToldBy(failure)) {
+                    if (failure != null && Removal.isCauseOf(failure)) {
                         removed.accept(Removal.text(report.sender()));
                     }
                 })

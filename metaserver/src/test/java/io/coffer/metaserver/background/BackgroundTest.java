@@ -78,7 +78,7 @@ final class BackgroundTest {
                 new BackupRetention())) {
             try {
                 await().until(() -> hangs.getCount() == 0);
-                metadata.tell(new NodeCommand.ReportDisk(Topology.disk(20), Disk.State.FAILED, 1000, 900, 0));
+                metadata.execute(new NodeCommand.ReportDisk(Topology.disk(20), Disk.State.FAILED, 1000, 900, 0));
                 await().until(() -> !metadata.calls(UpdateVolume.class).isEmpty());
             } finally {
                 end.countDown();

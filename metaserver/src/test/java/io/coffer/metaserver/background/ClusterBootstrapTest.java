@@ -68,7 +68,7 @@ final class ClusterBootstrapTest {
             for (int index = 0; index < volume.members().size(); index++) {
                 long marks = metadata.ask(new ClusterQuery.GetMemberMarks(volume.id(), index))
                         .marks();
-                metadata.tell(TestValues.memberCaughtUp(volume.id(), index, volume.epoch(), marks, 7));
+                metadata.execute(TestValues.memberCaughtUp(volume.id(), index, volume.epoch(), marks, 7));
             }
         }
         return ready;

@@ -109,7 +109,7 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
 
     /** Makes the root account, as the first start does. */
     public void found() {
-        metadata.tell(
+        metadata.execute(
                 new AccountCommand.CreateAccount(new AccountId("000000000001"), "0".repeat(64), "root", "", true));
     }
 

@@ -59,10 +59,10 @@ final class FailingRulesTest {
     @Test
     void aDefaultRetentionWithoutEndKeepsNobodyFromGoingOn() throws Exception {
         try (TestGroup group = TestGroup.bucket(directory)) {
-            group.tell(locking(2_000_000_000, 1));
-            assertThat(refusal(() -> group.tell(versioned("k")))).isEqualTo(Refusal.INVALID_ARGUMENT);
-            group.tell(locking(1, 2));
-            group.tell(versioned("k"));
+            group.execute(locking(2_000_000_000, 1));
+            assertThat(refusal(() -> group.execute(versioned("k")))).isEqualTo(Refusal.INVALID_ARGUMENT);
+            group.execute(locking(1, 2));
+            group.execute(versioned("k"));
             assertThat(group.body("k")).isEqualTo("k");
         }
     }
@@ -84,14 +84,14 @@ final class FailingRulesTest {
     @Test
     void aPurgeOfNoVersionsChangesNothing() throws Exception {
         try (TestGroup group = TestGroup.bucket(directory)) {
-            group.tell(versioned("k"));
-            group.tell(versioned("k"));
+            group.execute(versioned("k"));
+            group.execute(versioned("k"));
             List<String> before = group.rows("requests");
-            assertThat(refusal(() -> group.tell(
+            assertThat(refusal(() -> group.execute(
                             new PurgePartition(BUCKET, PARTITION.partition(), ByteBuffer.allocate(0), 0, 0))))
                     .isEqualTo(Refusal.INVALID_ARGUMENT);
             assertThat(group.rows("requests")).isEqualTo(before);
-            group.tell(versioned("k"));
+            group.execute(versioned("k"));
         }
     }
 

@@ -31,11 +31,11 @@ class GroupMachineCrashTest {
                 String key = "k" + random.nextInt(20);
                 Versioning versioning = Versioning.values()[random.nextInt(3)];
                 if (random.nextInt(4) == 0) {
-                    group.tell(TestGroup.delete(key, null, versioning));
+                    group.execute(TestGroup.delete(key, null, versioning));
                 } else if (random.nextBoolean()) {
-                    group.tell(TestGroup.put(key, "body" + i, WriteCondition.NONE, versioning));
+                    group.execute(TestGroup.put(key, "body" + i, WriteCondition.NONE, versioning));
                 } else {
-                    group.tell(group.putExtents(key, versioning, group.extent(1 + random.nextInt(100))));
+                    group.execute(group.putExtents(key, versioning, group.extent(1 + random.nextInt(100))));
                 }
                 if (random.nextInt(30) == 0) {
                     group.machine().flush();

@@ -46,7 +46,7 @@ class GroupMachineTest {
 
     @Test
     void whatWasPutIsRead() throws RefusedException {
-        PutReply put = group.tell(put("a", "hello"));
+        PutReply put = group.execute(put("a", "hello"));
         ObjectReply read = group.get("a");
         assertThat(read.version().version()).isEqualTo(put.version());
         assertThat(read.version().modifiedMillis()).isEqualTo(group.nowMillis());
@@ -56,7 +56,7 @@ class GroupMachineTest {
 
     @Test
     void aRestartKeepsEverything() throws RefusedException {
-        group.tell(put("a", "hello"));
+        group.execute(put("a", "hello"));
         AppliedIndex applied = group.machine().applied();
         group.restart();
         assertThat(group.machine().applied()).isEqualTo(applied);
@@ -65,34 +65,34 @@ class GroupMachineTest {
 
     @Test
     void theClockGoesOnBehindARestartWhenTheLeadersIsBehind() throws RefusedException {
-        PutReply first = group.tell(put("a", "1"));
+        PutReply first = group.execute(put("a", "1"));
         group.restart();
         group.pass(-1000);
-        PutReply second = group.tell(put("a", "2"));
+        PutReply second = group.execute(put("a", "2"));
         assertThat(second.version().sequence()).isGreaterThan(first.version().sequence());
     }
 
     @Test
     void aRepeatedRequestIsAnsweredTheSameAndAppliedOnce() throws RefusedException {
         RequestId request = group.request();
-        PutReply first = group.tell(request, put("a", "1"));
-        group.tell(put("a", "2"));
-        assertThat(group.tell(request, put("a", "1"))).isEqualTo(first);
+        PutReply first = group.execute(request, put("a", "1"));
+        group.execute(put("a", "2"));
+        assertThat(group.execute(request, put("a", "1"))).isEqualTo(first);
         assertThat(group.body("a")).isEqualTo("2");
     }
 
     @Test
     void aRepeatedRequestIsRefusedTheSame() throws RefusedException {
-        group.tell(put("a", "1"));
+        group.execute(put("a", "1"));
         RequestId request = group.request();
         assertRefused(Refusal.PRECONDITION_FAILED, request, IF_NONE);
-        group.tell(TestGroup.delete("a", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("a", null, Versioning.UNVERSIONED));
         assertRefused(Refusal.PRECONDITION_FAILED, request, IF_NONE);
         assertRefused(Refusal.NO_SUCH_KEY, group.request(), new WriteCondition(List.of("*"), List.of()));
     }
 
     private void assertRefused(Refusal refusal, RequestId request, WriteCondition condition) {
-        assertThatThrownBy(() -> group.tell(request, put("a", "2", condition, Versioning.UNVERSIONED)))
+        assertThatThrownBy(() -> group.execute(request, put("a", "2", condition, Versioning.UNVERSIONED)))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(refusal));
     }
@@ -100,9 +100,9 @@ class GroupMachineTest {
     @Test
     void aRequestFromBeforeTheWindowIsRefused() throws RefusedException {
         RequestId request = group.request();
-        group.tell(request, put("a", "1"));
+        group.execute(request, put("a", "1"));
         group.pass(StateLimits.REQUEST_WINDOW.toMillis());
-        assertThat(group.tell(request, put("a", "1"))).isInstanceOf(PutReply.class);
+        assertThat(group.execute(request, put("a", "1"))).isInstanceOf(PutReply.class);
         group.pass(1);
         assertRefused(Refusal.REQUEST_TOO_OLD, request, WriteCondition.NONE);
     }
@@ -130,10 +130,10 @@ class GroupMachineTest {
 
     @Test
     void aCheckpointOpensAsTheSameState() throws RefusedException {
-        group.tell(put("a", "hello"));
+        group.execute(put("a", "hello"));
         String copy = directory.resolve("copy").toString();
         group.machine().checkpoint(copy);
-        group.tell(put("a", "later"));
+        group.execute(put("a", "later"));
         try (StoreResources resources = new StoreResources(16 << 20, 8 << 20);
                 GroupMachine opened =
                         GroupMachine.open(TestGroup.GROUP, copy, resources, MapListener.NONE, NodeVersions.NONE)) {

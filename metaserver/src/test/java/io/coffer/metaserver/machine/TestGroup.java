@@ -153,14 +153,14 @@ public final class TestGroup implements AutoCloseable {
     /** The same for the keys of a range. */
     public static TestGroup bucket(Path directory, String start, String end) throws RefusedException {
         TestGroup test = new TestGroup(directory, GROUP, new ArrayList<>());
-        test.tell(openPartition(start, end));
+        test.execute(openPartition(start, end));
         return test;
     }
 
     /** The same; every entry is added to {@code log}. */
     public static TestGroup bucket(Path directory, List<CommandBatch> log) throws RefusedException {
         TestGroup test = new TestGroup(directory, GROUP, log);
-        test.tell(openPartition("", ""));
+        test.execute(openPartition("", ""));
         return test;
     }
 
@@ -288,12 +288,12 @@ public final class TestGroup implements AutoCloseable {
         return UploadId.create(nowMillis, random);
     }
 
-    public <R extends Reply> R tell(Command<R> command) throws RefusedException {
-        return tell(request(), command);
+    public <R extends Reply> R execute(Command<R> command) throws RefusedException {
+        return execute(request(), command);
     }
 
     @SuppressWarnings("unchecked")
-    public <R extends Reply> R tell(RequestId request, Command<R> command) throws RefusedException {
+    public <R extends Reply> R execute(RequestId request, Command<R> command) throws RefusedException {
         CommandBatch batch = TestBatches.of(
                 nowMillis * 1000, watchedMillis * 1000, List.of(new CommandBatch.Envelope(request, command)));
         watchedMillis = 0;
@@ -405,7 +405,8 @@ public final class TestGroup implements AutoCloseable {
     /** Lets the grace pass and releases everything. */
     public void releaseAll() throws RefusedException {
         pass(StateLimits.RETIRE_GRACE.toMillis() + CLOCK_LEAD_MILLIS);
-        while (tell(new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED)).more()) {}
+        while (execute(new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED))
+                .more()) {}
     }
 
     /** Extents whose chunks can be deleted. */

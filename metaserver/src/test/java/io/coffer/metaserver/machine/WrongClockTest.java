@@ -86,7 +86,7 @@ final class WrongClockTest {
     @BeforeEach
     void open() throws RefusedException {
         group = TestGroup.bucket(directory);
-        tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_5));
+        execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_5));
     }
 
     /** Ids are never born before the group's time. */
@@ -94,16 +94,16 @@ final class WrongClockTest {
         return Math.max(group.nowMillis(), group.machine().timeMillis());
     }
 
-    private <R extends Reply> R tell(Command<R> command) throws RefusedException {
-        return group.tell(RequestId.create(birthMillis(), random), command);
+    private <R extends Reply> R execute(Command<R> command) throws RefusedException {
+        return group.execute(RequestId.create(birthMillis(), random), command);
     }
 
     private void upgrade() throws RefusedException {
-        tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_6));
+        execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_6));
     }
 
     private PutReply put(String key) throws RefusedException {
-        return tell(TestGroup.put(key, "x", ALWAYS, VERSIONED));
+        return execute(TestGroup.put(key, "x", ALWAYS, VERSIONED));
     }
 
     private void restartWithClockAhead(long millis) throws RefusedException {
@@ -128,11 +128,11 @@ final class WrongClockTest {
 
     private long complete(String key) throws RefusedException {
         UploadId id = UploadId.create(birthMillis(), random);
-        tell(new UploadCommand.CreateUpload(PARTITION, key, id, OWNER, OWNER, PLAIN, null, null));
-        assertThat(tell(new UploadCommand.PutPart(PARTITION, key, id, 1, ETAG, 1, null, oneByte()))
+        execute(new UploadCommand.CreateUpload(PARTITION, key, id, OWNER, OWNER, PLAIN, null, null));
+        assertThat(execute(new UploadCommand.PutPart(PARTITION, key, id, 1, ETAG, 1, null, oneByte()))
                         .modifiedMillis())
                 .isEqualTo(group.nowMillis());
-        return tell(new UploadCommand.CompleteUpload(
+        return execute(new UploadCommand.CompleteUpload(
                         PARTITION, key, id, List.of(), -1, null, ALWAYS, VERSIONED, true, null))
                 .modifiedMillis();
     }
@@ -149,7 +149,7 @@ final class WrongClockTest {
         writes.put("completed", () -> complete("completed"));
         writes.put(
                 "appended",
-                () -> tell(new ObjectCommand.AppendObject(
+                () -> execute(new ObjectCommand.AppendObject(
                                 PARTITION,
                                 "appended",
                                 OWNER,
@@ -165,7 +165,7 @@ final class WrongClockTest {
                         .modifiedMillis());
         writes.put(
                 "composed",
-                () -> tell(new ObjectCommand.ComposeObject(
+                () -> execute(new ObjectCommand.ComposeObject(
                                 PARTITION,
                                 "composed",
                                 OWNER,
@@ -176,7 +176,7 @@ final class WrongClockTest {
                         .modifiedMillis());
         writes.put(
                 "renamed",
-                () -> tell(new ObjectCommand.RenameObject(
+                () -> execute(new ObjectCommand.RenameObject(
                                 PARTITION,
                                 "appended",
                                 null,
@@ -213,7 +213,7 @@ final class WrongClockTest {
     void retentionsCountFromToday() throws RefusedException {
         upgrade();
         ObjectLock lock = new ObjectLock(true, new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, 1, 0, null));
-        tell(new PartitionCommand.ApplySettings(
+        execute(new PartitionCommand.ApplySettings(
                 BUCKET,
                 PARTITION.partition(),
                 new PartitionSettings(VERSIONED, lock, 1, PolicyChange.NONE, List.of(), RecoveryWindow.NONE, false)));
@@ -221,7 +221,7 @@ final class WrongClockTest {
         assertThat(newest("first").attributes().lock().untilMillis()).isEqualTo(group.nowMillis() + DAY);
 
         VersionLock month = VersionLock.NONE.withRetention(RetentionMode.COMPLIANCE, group.nowMillis() + 30 * DAY);
-        tell(new ObjectCommand.PutObject(
+        execute(new ObjectCommand.PutObject(
                 PARTITION, "month", OWNER, ETAG, 1, null, PLAIN.withLock(month), oneByte(), ALWAYS, VERSIONED));
         assertThat(newest("month").attributes().lock()).isEqualTo(month);
     }
@@ -276,12 +276,12 @@ final class WrongClockTest {
         upgrade();
         group.changeLeader();
         group.setAhead(-errorYears * YEAR);
-        tell(TestGroup.openPartition("", ""));
+        execute(TestGroup.openPartition("", ""));
         assertThat(List.of(put("first").modifiedMillis(), lockMillis())).containsOnly(group.nowMillis());
 
         long before = lockMillis();
         group.setAhead(YEAR);
-        tell(TestGroup.openPartition("", ""));
+        execute(TestGroup.openPartition("", ""));
         assertThat(lockMillis()).as("with a bucket").isEqualTo(before);
     }
 
@@ -294,11 +294,11 @@ final class WrongClockTest {
     @Test
     void theChangeLogKeepsItsEntriesAndGoesOnWithAnotherGateway() throws RefusedException {
         upgrade();
-        tell(new ChangeCommand.SetSubscriptions(
+        execute(new ChangeCommand.SetSubscriptions(
                 BUCKET, PARTITION.partition(), 1, List.of(new Subscription("events", ByteBuffer.allocate(0)))));
         put("undelivered");
         restartWithClockAhead(YEAR);
-        tell(new ChangeCommand.AdvanceCursor(BUCKET, "events", 1, 0, "the target is away", 0));
+        execute(new ChangeCommand.AdvanceCursor(BUCKET, "events", 1, 0, "the target is away", 0));
         restartWithClockAhead(-YEAR + HOUR);
         assertThat(group.ask(new ChangeQuery.ReadChanges(BUCKET, "events", 0))
                         .changes()
@@ -306,13 +306,13 @@ final class WrongClockTest {
                         .key())
                 .isEqualTo("undelivered");
 
-        assertThat(tell(new ChangeCommand.AdvanceCursor(BUCKET, "events", 2, 1, "", 0))
+        assertThat(execute(new ChangeCommand.AdvanceCursor(BUCKET, "events", 2, 1, "", 0))
                         .position())
                 .isOne();
         ChangeCommand.AdvanceCursor ofThird = new ChangeCommand.AdvanceCursor(BUCKET, "events", 3, 2, "", 0);
-        assertThat(TestGroup.refusal(() -> tell(ofThird))).isEqualTo(Refusal.STALE_EPOCH);
+        assertThat(TestGroup.refusal(() -> execute(ofThird))).isEqualTo(Refusal.STALE_EPOCH);
         group.pass(ChangeCursor.LEASE.toMillis());
-        assertThat(tell(ofThird).position()).isEqualTo(2);
+        assertThat(execute(ofThird).position()).isEqualTo(2);
     }
 
     @Test

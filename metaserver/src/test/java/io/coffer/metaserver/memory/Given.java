@@ -54,7 +54,7 @@ public final class Given {
 
     /** Creates an account with these names, at the time of the metadata's clock. */
     public Account account(Account like) {
-        return metadata.tell(new AccountCommand.CreateAccount(
+        return metadata.execute(new AccountCommand.CreateAccount(
                         like.id(), like.canonicalId(), like.name(), like.email(), like.root()))
                 .account();
     }
@@ -63,7 +63,7 @@ public final class Given {
     public void document(String name, ByteBuffer value) {
         synchronized (metadata) {
             long revision = metadata.document(name).map(DocumentReply::revision).orElse(0L);
-            metadata.tell(new ClusterCommand.SetDocument(name, revision, value));
+            metadata.execute(new ClusterCommand.SetDocument(name, revision, value));
         }
     }
 
@@ -77,10 +77,11 @@ public final class Given {
     /** An active bucket of one partition, made by the commands that a gateway gives. Its owner is created if need be. */
     public Bucket bucket(String name, AccountId owner) {
         owner(owner);
-        Bucket bucket = metadata.tell(TestValues.createBucket(name, name, owner, "us-east-1", "", BucketSettings.UNSET))
+        Bucket bucket = metadata.execute(
+                        TestValues.createBucket(name, name, owner, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
         openPartitions(bucket);
-        metadata.tell(new BucketCommand.ActivateBucket(bucket.id()));
+        metadata.execute(new BucketCommand.ActivateBucket(bucket.id()));
         return metadata.bucket(name);
     }
 
@@ -120,13 +121,13 @@ public final class Given {
 
     private void owner(AccountId id) {
         if (metadata.accounts().stream().noneMatch(account -> account.id().equals(id))) {
-            metadata.tell(new AccountCommand.CreateAccount(id, id.value(), "owner-" + id.value(), "", false));
+            metadata.execute(new AccountCommand.CreateAccount(id, id.value(), "owner-" + id.value(), "", false));
         }
     }
 
     private void openPartitions(Bucket bucket) {
         for (Partition partition : bucket.partitions()) {
-            metadata.tell(
+            metadata.execute(
                     partition.group(),
                     new PartitionCommand.OpenPartition(
                             bucket.id(), partition, bucket.settings().partition()));
@@ -143,7 +144,7 @@ public final class Given {
                 .filter(one -> one.startKey().compareTo(key) <= 0)
                 .toList()
                 .getLast();
-        metadata.tell(
+        metadata.execute(
                 partition.group(),
                 new ObjectCommand.PutObject(
                         new PartitionRef(bucket.id(), partition.id(), partition.epoch()),

@@ -47,7 +47,7 @@ import java.util.function.Function;
  * answered before it returns, and a leader's checks for free space and the cluster's version are not made. A group exists from its first use.
  *
  * <p>The code under test gets this as its {@link MetadataClient}; its calls are recorded and go through an {@link Interceptor}. The test itself
- * uses {@link #given}, {@link #tell} and {@link #ask}, which do neither. Thread-safe.
+ * uses {@link #given}, {@link #execute} and {@link #ask}, which do neither. Thread-safe.
  */
 public final class MemoryMetadata implements MetadataClient, AutoCloseable {
     private final WallClock clock;
@@ -176,7 +176,7 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
     }
 
     private void raise(GroupId id) {
-        tell(id, id.isSystem() ? new ClusterCommand.RaiseClusterVersion(raisedTo) : new RaiseGroupVersion(raisedTo));
+        execute(id, id.isSystem() ? new ClusterCommand.RaiseClusterVersion(raisedTo) : new RaiseGroupVersion(raisedTo));
     }
 
     public Given given() {
@@ -190,7 +190,7 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
     }
 
     /** Applies a command. A refusal fails the test. */
-    public <R extends Reply> R tell(GroupId group, Command<R> command) {
+    public <R extends Reply> R execute(GroupId group, Command<R> command) {
         try {
             return attempt(group, command);
         } catch (RefusedException e) {
@@ -198,8 +198,8 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
         }
     }
 
-    public <R extends Reply> R tell(SystemGroupCommand<R> command) {
-        return tell(GroupId.SYSTEM, command);
+    public <R extends Reply> R execute(SystemGroupCommand<R> command) {
+        return execute(GroupId.SYSTEM, command);
     }
 
     /** Splits its groups as a leader does. */

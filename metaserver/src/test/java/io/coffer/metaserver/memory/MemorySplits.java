@@ -47,11 +47,11 @@ public record MemorySplits(MemoryMetadata metadata) {
     public Fork pauseForCut(String bucket, String key) {
         Bucket found = metadata.bucket(bucket);
         Partition partition = partitionOf(found, key);
-        SplitState state = metadata.tell(
+        SplitState state = metadata.execute(
                 partition.group(),
                 new SplitCommand.BeginCut(new PartitionRef(found.id(), partition.id(), partition.epoch()), key));
         while (!Objects.requireNonNull(state.cut()).isCounted()) {
-            state = metadata.tell(partition.group(), new SplitCommand.CountCut(1000));
+            state = metadata.execute(partition.group(), new SplitCommand.CountCut(1000));
         }
         return pause(begin(partition.group()).cutting(found.id(), key));
     }
@@ -66,29 +66,30 @@ public record MemorySplits(MemoryMetadata metadata) {
     /** Puts the group on the map first, where a single node has none. */
     private Fork begin(GroupId parent) {
         if (!metadata.map().groups().containsKey(parent)) {
-            metadata.tell(new NodeCommand.RegisterNode(METASERVER));
-            metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(parent, List.of(METASERVER.id())), List.of()));
+            metadata.execute(new NodeCommand.RegisterNode(METASERVER));
+            metadata.execute(new NodeCommand.SetGroup(new MetadataGroup(parent, List.of(METASERVER.id())), List.of()));
         }
-        return metadata.tell(new LayoutCommand.BeginSplit(parent));
+        return metadata.execute(new LayoutCommand.BeginSplit(parent));
     }
 
     private Fork pause(Fork fork) {
-        return Objects.requireNonNull(
-                metadata.tell(fork.parent(), new SplitCommand.ForkGroup(fork)).fork());
+        return Objects.requireNonNull(metadata.execute(fork.parent(), new SplitCommand.ForkGroup(fork))
+                .fork());
     }
 
     public GroupId finish(Fork fork) {
         metadata.openFork(fork.parent(), fork.child());
         List<NodeId> members = metadata.map().groups().get(fork.parent()).members();
-        assertThat(metadata.tell(new LayoutCommand.FinishSplit(fork, members))).isEqualTo(SplitStatus.FINISHED);
-        metadata.tell(fork.parent(), new SplitCommand.EndFork(fork.child(), true));
+        assertThat(metadata.execute(new LayoutCommand.FinishSplit(fork, members)))
+                .isEqualTo(SplitStatus.FINISHED);
+        metadata.execute(fork.parent(), new SplitCommand.EndFork(fork.child(), true));
         return fork.child();
     }
 
     public void dropLeftovers() {
         for (GroupId group : metadata.map().bucketGroups()) {
             for (boolean more = true; more; ) {
-                more = metadata.tell(group, new SplitCommand.DropLeftovers(1000))
+                more = metadata.execute(group, new SplitCommand.DropLeftovers(1000))
                         .leftovers();
             }
         }

@@ -62,8 +62,8 @@ class SystemGroupQueriesTest {
     @BeforeEach
     void open() throws RefusedException {
         group = TestGroup.system(directory);
-        group.tell(new AccountCommand.CreateAccount(ANN, "a".repeat(64), "ann", "ann@example.com", true));
-        group.tell(new AccountCommand.CreateAccount(BOB, "b".repeat(64), "bob", "", false));
+        group.execute(new AccountCommand.CreateAccount(ANN, "a".repeat(64), "ann", "ann@example.com", true));
+        group.execute(new AccountCommand.CreateAccount(BOB, "b".repeat(64), "bob", "", false));
     }
 
     @AfterEach
@@ -87,7 +87,7 @@ class SystemGroupQueriesTest {
     // Access keys: asked for by every request, and so remembered
 
     private void createKey(String name, AccountId account) throws RefusedException {
-        group.tell(
+        group.execute(
                 new AccountCommand.CreateAccessKey(name, account, ByteBuffer.wrap(new byte[] {1, 2}), "for " + name));
     }
 
@@ -109,15 +109,15 @@ class SystemGroupQueriesTest {
         assertRefused(Refusal.NO_SUCH_ACCESS_KEY, group, new GetAccessKey("K1"));
         createKey("K1", BOB);
         assertThat(group.ask(new GetAccessKey("K1")).key().enabled()).isTrue();
-        group.tell(new AccountCommand.SetAccessKeyEnabled("K1", false));
+        group.execute(new AccountCommand.SetAccessKeyEnabled("K1", false));
         assertThat(group.ask(new GetAccessKey("K1")).key().enabled()).isFalse();
-        group.tell(new AccountCommand.SetAccountEnabled(BOB, false));
+        group.execute(new AccountCommand.SetAccountEnabled(BOB, false));
         assertThat(group.ask(new GetAccessKey("K1")).account().enabled()).isFalse();
-        group.tell(new AccountCommand.DeleteAccessKey("K1"));
+        group.execute(new AccountCommand.DeleteAccessKey("K1"));
         assertRefused(Refusal.NO_SUCH_ACCESS_KEY, group, new GetAccessKey("K1"));
         createKey("K2", BOB);
         group.ask(new GetAccessKey("K2"));
-        group.tell(new AccountCommand.DeleteAccount(BOB));
+        group.execute(new AccountCommand.DeleteAccount(BOB));
         assertRefused(Refusal.NO_SUCH_ACCESS_KEY, group, new GetAccessKey("K2"));
     }
 
@@ -137,7 +137,7 @@ class SystemGroupQueriesTest {
     // Buckets
 
     private Bucket create(String name, AccountId owner, String region) throws RefusedException {
-        return group.tell(TestValues.createBucket(
+        return group.execute(TestValues.createBucket(
                         name, name.toLowerCase(Locale.ROOT), owner, region, "", Versioning.UNVERSIONED))
                 .bucket();
     }
@@ -155,14 +155,14 @@ class SystemGroupQueriesTest {
     void whatIsRememberedOfABucketNeverOutlivesAChange() throws RefusedException {
         Bucket bucket = create("logs", ANN, "");
         assertState(Bucket.State.CREATING);
-        group.tell(new BucketCommand.ActivateBucket(bucket.id()));
+        group.execute(new BucketCommand.ActivateBucket(bucket.id()));
         assertState(Bucket.State.ACTIVE);
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
         assertState(Bucket.State.DELETING);
-        group.tell(new BucketCommand.CancelBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.CancelBucketDeletion(bucket.id()));
         assertState(Bucket.State.ACTIVE);
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
-        group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.FinishBucketDeletion(bucket.id()));
         assertRefused(Refusal.NO_SUCH_BUCKET, group, new GetBucket("logs"));
         Bucket second = create("logs", BOB, "");
         assertThat(group.ask(new GetBucket("logs")).bucket()).isEqualTo(second);
@@ -219,12 +219,12 @@ class SystemGroupQueriesTest {
         assertThat(map()).isEqualTo(ClusterMap.EMPTY);
         Node node = new Node(new NodeId(new UUID(1, 1)), "site/rack/node", "localhost:1");
         Disk disk = new Disk(new DiskId(new UUID(2, 2)), node.id(), "/disk", Disk.State.HEALTHY, 0, 0);
-        group.tell(new NodeCommand.RegisterNode(node));
+        group.execute(new NodeCommand.RegisterNode(node));
         assertThat(map().nodes()).containsOnlyKeys(node.id());
-        group.tell(new NodeCommand.RegisterDisk(disk, 1));
+        group.execute(new NodeCommand.RegisterDisk(disk, 1));
         long before = map().revision();
-        group.tell(new NodeCommand.ReportDisk(disk.id(), Disk.State.READ_ONLY, 100, 1, 2));
-        Volume volume = group.tell(new VolumeCommand.CreateVolume(new Volume(
+        group.execute(new NodeCommand.ReportDisk(disk.id(), Disk.State.READ_ONLY, 100, 1, 2));
+        Volume volume = group.execute(new VolumeCommand.CreateVolume(new Volume(
                         new VolumeId(1),
                         1,
                         "single",
@@ -251,7 +251,7 @@ class SystemGroupQueriesTest {
     void theClusterHasNoNameBeforeItsFirstStart() throws RefusedException {
         assertThat(group.ask(new ClusterQuery.GetClusterId()).cluster()).isNull();
         ClusterId cluster = new ClusterId(new UUID(3, 4));
-        group.tell(new ClusterCommand.InitializeCluster(cluster));
+        group.execute(new ClusterCommand.InitializeCluster(cluster));
         assertThat(group.ask(new ClusterQuery.GetClusterId()).cluster()).isEqualTo(cluster);
     }
 
@@ -268,11 +268,11 @@ class SystemGroupQueriesTest {
     void purgesUnderWayComeBeforeThoseThatEnded() throws RefusedException {
         for (int i = 0; i < StateLimits.MAX_PURGES; i++) {
             BucketId ended = active("ended-" + i);
-            group.tell(new BucketCommand.BeginPurge(ended));
-            group.tell(new BucketCommand.NotePurge(ended, 0, 0, 1, true));
+            group.execute(new BucketCommand.BeginPurge(ended));
+            group.execute(new BucketCommand.NotePurge(ended, 0, 0, 1, true));
         }
         BucketId open = active("open");
-        group.tell(new BucketCommand.BeginPurge(open));
+        group.execute(new BucketCommand.BeginPurge(open));
         List<Purge> purges = group.ask(new BucketQuery.ListPurges()).purges();
         assertThat(purges).hasSize(StateLimits.MAX_PURGES);
         assertThat(purges.getFirst().bucket().id()).isEqualTo(open);
@@ -281,7 +281,7 @@ class SystemGroupQueriesTest {
 
     private BucketId active(String name) throws RefusedException {
         BucketId bucket = create(name, ANN, "").id();
-        group.tell(new BucketCommand.ActivateBucket(bucket));
+        group.execute(new BucketCommand.ActivateBucket(bucket));
         return bucket;
     }
 }

@@ -104,7 +104,7 @@ final class SimulatedNode implements RenewalFollower.Duties {
                 cluster.secrets);
         key = hasKey() ? new LiveClusterKey(ClusterKey.load(keys).orElseThrow()) : null;
         follower = new RenewalFollower(
-                new RenewalFollower.Parts(
+                new RenewalFollower.Dependencies(
                         identity,
                         keys,
                         cluster.calls,
@@ -113,7 +113,7 @@ final class SimulatedNode implements RenewalFollower.Duties {
                 this);
         driver = role == Node.Role.METASERVER
                 ? new RenewalDriver(
-                        new RenewalDriver.Parts(
+                        new RenewalDriver.Dependencies(
                                 identity.get().self(),
                                 address(),
                                 keys,

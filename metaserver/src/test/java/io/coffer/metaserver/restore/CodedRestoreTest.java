@@ -71,7 +71,7 @@ final class CodedRestoreTest extends RestoreFixture {
         for (String key : List.of("coded", "lost")) {
             ExtentId standIn = putStandIn(key);
             ExtentId coded = successor(standIn);
-            group.tell(new ReplaceStandIn(standIn, coded, CODED.id()));
+            group.execute(new ReplaceStandIn(standIn, coded, CODED.id()));
             store(key.equals("coded") ? CODED : COPIES, key.equals("coded") ? coded : standIn, 0, 1, 2);
         }
         assertThat(restore()).containsExactly("lost");

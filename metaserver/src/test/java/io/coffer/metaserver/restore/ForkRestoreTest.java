@@ -55,7 +55,7 @@ final class ForkRestoreTest extends RestoreFixture {
     @Test
     void theKeysOfAFinishedChildAreDroppedWhateverBecameOfTheirChunks() throws Exception {
         put("z", extent(COPIES));
-        group.tell(new SplitCommand.EndFork(pause().child(), true));
+        group.execute(new SplitCommand.EndFork(pause().child(), true));
 
         assertThat(restore()).isEmpty();
         assertThat(restored.store(TestGroup.GROUP).begin().all(ObjectRows.OBJECTS, new byte[0]))
@@ -69,7 +69,7 @@ final class ForkRestoreTest extends RestoreFixture {
                         new ObjectQuery.GetObject(ref(bucket), "m", VersionSelector.LATEST, ByteSelection.NONE))
                 .version()
                 .version();
-        group.tell(new ObjectCommand.PutObject(
+        group.execute(new ObjectCommand.PutObject(
                 ref(bucket),
                 "z",
                 TestGroup.OWNER,
@@ -91,8 +91,9 @@ final class ForkRestoreTest extends RestoreFixture {
                     "m:2",
                     Node.State.UP,
                     false);
-            system.tell(new NodeCommand.RegisterNode(server));
-            system.tell(new NodeCommand.SetGroup(new MetadataGroup(TestGroup.GROUP, List.of(server.id())), List.of()));
+            system.execute(new NodeCommand.RegisterNode(server));
+            system.execute(
+                    new NodeCommand.SetGroup(new MetadataGroup(TestGroup.GROUP, List.of(server.id())), List.of()));
             siblings = List.of(cut(system, server.id(), "z"), cut(system, server.id(), "m"));
         }
         ExtentId later = successor(former);
@@ -112,9 +113,9 @@ final class ForkRestoreTest extends RestoreFixture {
 
     @Test
     void theRecordOfRenamesIsRestored() throws Exception {
-        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         store(COPIES, put("a", extent(COPIES)), 0, 1, 2);
-        group.tell(new ObjectCommand.RenameObject(
+        group.execute(new ObjectCommand.RenameObject(
                 ref(bucket),
                 "a",
                 null,
@@ -133,18 +134,19 @@ final class ForkRestoreTest extends RestoreFixture {
 
     /** Cuts the first partition, and adds the child to the backup. */
     private GroupId cut(TestGroup system, NodeId server, String key) throws RefusedException {
-        group.tell(new SplitCommand.BeginCut(ref(bucket), key));
-        group.tell(new SplitCommand.CountCut(10));
-        Fork fork = system.tell(new LayoutCommand.BeginSplit(TestGroup.GROUP)).cutting(bucket.id(), key);
-        group.tell(new SplitCommand.ForkGroup(fork));
+        group.execute(new SplitCommand.BeginCut(ref(bucket), key));
+        group.execute(new SplitCommand.CountCut(10));
+        Fork fork =
+                system.execute(new LayoutCommand.BeginSplit(TestGroup.GROUP)).cutting(bucket.id(), key);
+        group.execute(new SplitCommand.ForkGroup(fork));
         String directory = directoryOf(fork.child());
         group.machine().checkpoint(directory);
         try (StoreResources resources = new StoreResources(8 << 20, 4 << 20)) {
             GroupMachine.open(fork.child(), directory, resources, MapListener.NONE, NodeVersions.NONE)
                     .close();
         }
-        system.tell(new LayoutCommand.FinishSplit(fork, List.of(server)));
-        group.tell(new SplitCommand.EndFork(fork.child(), true));
+        system.execute(new LayoutCommand.FinishSplit(fork, List.of(server)));
+        group.execute(new SplitCommand.EndFork(fork.child(), true));
         bucket = system.ask(new BucketQuery.GetBucket("b")).bucket();
         groups.add(fork.child());
         return fork.child();
@@ -153,7 +155,7 @@ final class ForkRestoreTest extends RestoreFixture {
     private Fork pause() throws RefusedException {
         Fork fork = new Fork(
                 TestGroup.GROUP, new GroupId(100), new PartitionId(8), new PartitionId(9), List.of(bucket.id()), "");
-        group.tell(new SplitCommand.ForkGroup(fork));
+        group.execute(new SplitCommand.ForkGroup(fork));
         return fork;
     }
 }

@@ -29,19 +29,19 @@ final class QuotaRestoreTest extends RestoreFixture {
         Quota quota;
         try (TestGroup system = openSystem()) {
             for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.SERVED; version++) {
-                system.tell(new ClusterCommand.RaiseClusterVersion(version));
-                group.tell(new RaiseGroupVersion(version));
+                system.execute(new ClusterCommand.RaiseClusterVersion(version));
+                group.execute(new RaiseGroupVersion(version));
             }
             QuotaLimits limits = new QuotaLimits(new Quantity(5000, 5), 1, 0, QuotaLimits.Authority.OPERATOR);
-            quota = system.tell(new QuotaCommand.SetQuota(new QuotaHolder.OfAccount(TestGroup.OWNER), limits))
+            quota = system.execute(new QuotaCommand.SetQuota(new QuotaHolder.OfAccount(TestGroup.OWNER), limits))
                     .first()
                     .orElseThrow();
-            system.tell(new QuotaCommand.ChargeBucket(bucket.id()));
+            system.execute(new QuotaCommand.ChargeBucket(bucket.id()));
             LedgerEntry recall = new LedgerEntry(TestGroup.GROUP, Quantity.ZERO, Allowance.NONE, quota.epoch());
-            system.tell(
+            system.execute(
                     new QuotaCommand.RequestGrant(quota.id(), List.of(recall), TestGroup.GROUP, new Quantity(100, 1)));
         }
-        group.tell(new SetAllowance(quota.id(), new Quantity(4500, 4, 4), false));
+        group.execute(new SetAllowance(quota.id(), new Quantity(4500, 4, 4), false));
 
         assertThat(restore()).isEmpty();
 

@@ -37,7 +37,7 @@ class RenewedClusterTest extends RestoreFixture {
     @ValueSource(strings = {"verification", "approvals"})
     void aVerificationAndTheRequestsForApprovalAreDiscarded(String name) throws Exception {
         try (TestGroup system = openSystem()) {
-            system.tell(new ClusterCommand.SetDocument(name, 0, ByteBuffer.allocate(1)));
+            system.execute(new ClusterCommand.SetDocument(name, 0, ByteBuffer.allocate(1)));
         }
         put("lost", extent(COPIES));
 
@@ -51,7 +51,7 @@ class RenewedClusterTest extends RestoreFixture {
     void theSearchForPlaintextStartsAgainUnlessItHadEnded(PlaintextTraces.Stage stage) throws Exception {
         PlaintextTraces traces = new PlaintextTraces(stage, 1, 2, 3, Set.of());
         try (TestGroup system = openSystem()) {
-            system.tell(new ClusterCommand.SetDocument(ValueNames.PLAINTEXT_TRACES, 0, traces.encode()));
+            system.execute(new ClusterCommand.SetDocument(ValueNames.PLAINTEXT_TRACES, 0, traces.encode()));
         }
 
         restore();
@@ -82,12 +82,12 @@ class RenewedClusterTest extends RestoreFixture {
                 9,
                 7);
         try (TestGroup system = openSystem()) {
-            system.tell(new ClusterCommand.SetDocument(ValueNames.RENEWAL, 0, running.encode()));
-            system.tell(new ClusterCommand.SetDocument(
+            system.execute(new ClusterCommand.SetDocument(ValueNames.RENEWAL, 0, running.encode()));
+            system.execute(new ClusterCommand.SetDocument(
                     ValueNames.RECOVERY_KEYS,
                     0,
                     RecoveryKeys.first(RecoveryKey.make(random), 1).seal(former)));
-            system.tell(new ClusterCommand.SetDocument(
+            system.execute(new ClusterCommand.SetDocument(
                     ValueNames.BACKUP_JOBS,
                     0,
                     new BackupAgenda(Optional.empty(), Optional.of(schedule), false, List.of()).seal(former)));
@@ -114,7 +114,7 @@ class RenewedClusterTest extends RestoreFixture {
     @Test
     void noJoinTokenIsRestoredBecauseItMayHaveBeenWithdrawnOrUsedSince() throws Exception {
         try (TestGroup system = openSystem()) {
-            system.tell(new ClusterCommand.CreateToken(
+            system.execute(new ClusterCommand.CreateToken(
                     "line", Node.Role.METASERVER, ByteBuffer.allocate(32), Long.MAX_VALUE, true));
         }
 

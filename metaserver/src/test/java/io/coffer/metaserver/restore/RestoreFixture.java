@@ -116,15 +116,15 @@ abstract class RestoreFixture {
     @BeforeEach
     void found() throws RefusedException {
         try (TestGroup system = TestGroup.system(temp.resolve("0"))) {
-            system.tell(new ClusterCommand.InitializeCluster(CLUSTER));
-            system.tell(new AccountCommand.CreateAccount(TestGroup.OWNER, "f".repeat(64), "root", "", true));
-            bucket = system.tell(
+            system.execute(new ClusterCommand.InitializeCluster(CLUSTER));
+            system.execute(new AccountCommand.CreateAccount(TestGroup.OWNER, "f".repeat(64), "root", "", true));
+            bucket = system.execute(
                             TestValues.createBucket("b", "b", TestGroup.OWNER, "us-east-1", "", Versioning.UNVERSIONED))
                     .bucket();
-            system.tell(new BucketCommand.ActivateBucket(bucket.id()));
+            system.execute(new BucketCommand.ActivateBucket(bucket.id()));
         }
         group = TestGroup.existing(temp.resolve("1"));
-        group.tell(TestValues.openPartition(bucket.id(), bucket.partitions().getFirst()));
+        group.execute(TestValues.openPartition(bucket.id(), bucket.partitions().getFirst()));
         takenMillis = group.nowMillis();
         for (int disk = 0; disk < DISKS; disk++) {
             disks.addDisk(member(disk).node(), member(disk).disk());
@@ -162,7 +162,7 @@ abstract class RestoreFixture {
     }
 
     ExtentId put(String key, ExtentSlice slice) throws RefusedException {
-        group.tell(new ObjectCommand.PutObject(
+        group.execute(new ObjectCommand.PutObject(
                 ref(bucket),
                 key,
                 TestGroup.OWNER,

@@ -86,7 +86,7 @@ final class RewrittenRestoreTest extends RestoreFixture {
                 .getFirst();
         RunReplacement replacement =
                 new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), successor, false);
-        return group.tell(new RewriteCommand.ReplaceRuns(ref(bucket), isNew, List.of(replacement)))
+        return group.execute(new RewriteCommand.ReplaceRuns(ref(bucket), isNew, List.of(replacement)))
                         .count()
                 == 1;
     }
@@ -181,7 +181,7 @@ final class RewrittenRestoreTest extends RestoreFixture {
                         new ObjectQuery.GetObject(ref(bucket), "a", VersionSelector.LATEST, ByteSelection.NONE))
                 .version()
                 .version();
-        group.tell(new ObjectCommand.PutObject(
+        group.execute(new ObjectCommand.PutObject(
                 ref(bucket),
                 "b",
                 TestGroup.OWNER,
@@ -264,11 +264,11 @@ final class RewrittenRestoreTest extends RestoreFixture {
     @Test
     void aConversionThatEndedAfterItsBucketGroupWasCopiedBeginsAgain() throws Exception {
         try (TestGroup system = openSystem()) {
-            long begun = system.tell(new ConversionCommand.ConvertBucket(bucket.id(), "ec-3+2"))
+            long begun = system.execute(new ConversionCommand.ConvertBucket(bucket.id(), "ec-3+2"))
                     .bucket()
                     .policyChange()
                     .millis();
-            system.tell(new ConversionCommand.NoteConversion(
+            system.execute(new ConversionCommand.NoteConversion(
                     bucket.id(), begun, ConversionProgress.START.with(ConversionProgress.Stage.CONVERTED, "")));
         }
 
@@ -285,11 +285,11 @@ final class RewrittenRestoreTest extends RestoreFixture {
         DiskClass flash = new DiskClass("flash");
         try (TestGroup system = openSystem()) {
             system.pass(1000);
-            system.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+            system.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         }
-        disks.metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        disks.metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         for (int disk = 4; disk <= 6; disk++) {
-            disks.metadata.tell(new NodeCommand.SetDiskClass(member(disk).disk(), flash));
+            disks.metadata.execute(new NodeCommand.SetDiskClass(member(disk).disk(), flash));
         }
         disks.obeyedRevision = 1000;
         Volume later = volume(4, VolumeKind.parse("replica-3"), 7, 5, 6);

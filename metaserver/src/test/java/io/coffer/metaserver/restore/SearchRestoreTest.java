@@ -24,8 +24,9 @@ final class SearchRestoreTest extends RestoreFixture {
     void theIndexAndItsWaitingChangesAreRestored() throws Exception {
         store(COPIES, put("indexed", extent(COPIES)), 0, 1, 2);
         Subscription index = new Subscription(Subscription.SEARCH, ByteBuffer.wrap(Keys.number(1)), true, 0);
-        group.tell(new ChangeCommand.SetSubscriptions(bucket.id(), ref(bucket).partition(), 1, List.of(index)));
-        group.tell(new UpdateSearchIndex(bucket.id(), 100));
+        group.execute(
+                new ChangeCommand.SetSubscriptions(bucket.id(), ref(bucket).partition(), 1, List.of(index)));
+        group.execute(new UpdateSearchIndex(bucket.id(), 100));
         store(COPIES, put("waiting", extent(COPIES)), 0, 1, 2);
 
         assertThat(restore()).isEmpty();

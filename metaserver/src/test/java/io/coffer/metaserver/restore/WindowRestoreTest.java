@@ -44,13 +44,13 @@ class WindowRestoreTest extends RestoreFixture {
     @BeforeEach
     void upgrade() throws Exception {
         tellSystem(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
     }
 
     private <R extends Reply> R tellSystem(Command<R> command) throws RefusedException {
         try (TestGroup system = openSystem()) {
             system.pass(1000L * ++opened);
-            return system.tell(command);
+            return system.execute(command);
         }
     }
 
@@ -59,7 +59,7 @@ class WindowRestoreTest extends RestoreFixture {
     }
 
     private void tellPartition() throws RefusedException {
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 bucket.id(), ref(bucket).partition(), bucket.settings().partition()));
     }
 

@@ -205,7 +205,7 @@ final class CallerRightsTest {
         return MetadataGrpc.newBlockingStub(CHANNELS.get(role));
     }
 
-    private static Set<Node.Role> tell(Function<Node.Role, SystemGroupCommand<?>> command) {
+    private static Set<Node.Role> rolesThatMaySubmit(Function<Node.Role, SystemGroupCommand<?>> command) {
         return allowed(role -> exchange(role, submit(command.apply(role))));
     }
 
@@ -227,9 +227,9 @@ final class CallerRightsTest {
 
     @Test
     void aGatewayMayCallANodeLostButNotUp() {
-        assertThat(tell(role -> new NodeCommand.SetNodeState(OTHER, Node.State.LOST)))
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.SetNodeState(OTHER, Node.State.LOST)))
                 .isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new NodeCommand.SetNodeState(OTHER, Node.State.UP)))
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.SetNodeState(OTHER, Node.State.UP)))
                 .isEqualTo(METASERVER);
     }
 
@@ -251,12 +251,12 @@ final class CallerRightsTest {
             assertThat(told.get(30, TimeUnit.SECONDS))
                     .isEqualTo("node " + self(role) + " was removed from the cluster");
             assertThatThrownBy(() -> exchange(role, query(new ClusterQuery.GetClusterMap())))
-                    .matches(Removal::isToldBy);
+                    .matches(Removal::isCauseOf);
             assertThatThrownBy(() -> CertificatesGrpc.newBlockingStub(CHANNELS.get(role))
                             .renew(RenewRequest.getDefaultInstance()))
-                    .matches(Removal::isToldBy);
+                    .matches(Removal::isCauseOf);
             WATCHER.get().onNext(MapUpdate.getDefaultInstance());
-            assertThatThrownBy(watched::next).matches(Removal::isToldBy);
+            assertThatThrownBy(watched::next).matches(Removal::isCauseOf);
         } finally {
             REMOVED.clear();
         }
@@ -277,11 +277,11 @@ final class CallerRightsTest {
 
     @Test
     void nodesRegisterThemselvesAndNobodyElse() {
-        assertThat(tell(role -> new NodeCommand.RegisterNode(node(self(role), role))))
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.RegisterNode(node(self(role), role))))
                 .isEqualTo(ALL);
-        assertThat(tell(role -> new NodeCommand.RegisterNode(node(OTHER, role))))
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.RegisterNode(node(OTHER, role))))
                 .isEmpty();
-        assertThat(tell(role -> new NodeCommand.RegisterNode(
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.RegisterNode(
                         node(self(role), role == Node.Role.METASERVER ? Node.Role.GATEWAY : Node.Role.METASERVER))))
                 .isEmpty();
     }
@@ -289,7 +289,7 @@ final class CallerRightsTest {
     @Test
     void noNodeRegistersANameThatItsConfigurationWouldRefuse() {
         for (String name : List.of("../node", "a\nb", "n".repeat(64))) {
-            assertThat(tell(role -> new NodeCommand.RegisterNode(
+            assertThat(rolesThatMaySubmit(role -> new NodeCommand.RegisterNode(
                             new Node(self(role), role, name, "s/r/h", "h:1", "", Node.State.UP, false))))
                     .as(name)
                     .isEmpty();
@@ -322,50 +322,53 @@ final class CallerRightsTest {
 
     @Test
     void dataserversSpeakAboutThemselvesAndReadTheMap() {
-        assertThat(tell(role -> new NodeCommand.RegisterDisk(disk(self(role)), 1)))
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.RegisterDisk(disk(self(role)), 1)))
                 .isEqualTo(ALL);
-        assertThat(tell(role -> new NodeCommand.RegisterDisk(disk(OTHER), 1)))
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.RegisterDisk(disk(OTHER), 1)))
                 .as("an operator calls it lost")
                 .isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new NodeCommand.AdoptDisks(self(role), List.of(), List.of())))
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.AdoptDisks(self(role), List.of(), List.of())))
                 .isEqualTo(ALL);
-        assertThat(tell(role -> new NodeCommand.AdoptDisks(OTHER, List.of(), List.of())))
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.AdoptDisks(OTHER, List.of(), List.of())))
                 .isEmpty();
-        assertThat(tell(role -> new NodeCommand.ReassignDisk(disk(OTHER).id(), self(role))))
+        assertThat(rolesThatMaySubmit(
+                        role -> new NodeCommand.ReassignDisk(disk(OTHER).id(), self(role))))
                 .isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> TestValues.memberCaughtUp(new VolumeId(1), 0, 1, 1, 1)))
+        assertThat(rolesThatMaySubmit(role -> TestValues.memberCaughtUp(new VolumeId(1), 0, 1, 1, 1)))
                 .isEqualTo(NO_GATEWAY);
-        assertThat(tell(role -> new VolumeCommand.MarkBehind(List.of())))
+        assertThat(rolesThatMaySubmit(role -> new VolumeCommand.MarkBehind(List.of())))
                 .as("a dataserver reports its own lost chunks")
                 .isEqualTo(ALL);
         assertThat(ask(new ClusterQuery.GetClusterMap())).isEqualTo(ALL);
         assertThat(ask(new ClusterQuery.GetMemberMarks(new VolumeId(1), 0))).isEqualTo(ALL);
         assertThat(ask(new AccountQuery.ListAccounts())).isEqualTo(NO_DATASERVER);
         assertThat(ask(new AccountQuery.GetAccessKey("A"))).isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new AccountCommand.DeleteAccount(new AccountId("000000000001"))))
+        assertThat(rolesThatMaySubmit(role -> new AccountCommand.DeleteAccount(new AccountId("000000000001"))))
                 .isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new ClusterCommand.CreateToken("t", Node.Role.GATEWAY, ByteBuffer.allocate(32), 1)))
+        assertThat(rolesThatMaySubmit(
+                        role -> new ClusterCommand.CreateToken("t", Node.Role.GATEWAY, ByteBuffer.allocate(32), 1)))
                 .isEqualTo(NO_DATASERVER);
     }
 
     @Test
     void theAuthorityIsBetweenMetaservers() {
         assertThat(ask(new ClusterQuery.GetDocument("authority"))).isEqualTo(METASERVER);
-        assertThat(tell(role -> new ClusterCommand.SetDocument("authority", 1, ByteBuffer.allocate(1))))
+        assertThat(rolesThatMaySubmit(role -> new ClusterCommand.SetDocument("authority", 1, ByteBuffer.allocate(1))))
                 .isEqualTo(METASERVER);
         assertThat(ask(new ClusterQuery.GetDocument("former-authority"))).isEqualTo(METASERVER);
-        assertThat(tell(role -> new ClusterCommand.SetDocument("former-authority", 1, ByteBuffer.allocate(1))))
+        assertThat(rolesThatMaySubmit(
+                        role -> new ClusterCommand.SetDocument("former-authority", 1, ByteBuffer.allocate(1))))
                 .isEqualTo(METASERVER);
         assertThat(ask(new ClusterQuery.GetDocument("settings"))).isEqualTo(NO_DATASERVER);
         assertThat(ask(new ClusterQuery.GetDocument("drive-history/" + OTHER))).isEqualTo(NO_DATASERVER);
         String own = "drive-history/" + self(Node.Role.DATASERVER);
         assertThat(ask(new ClusterQuery.GetDocument(own))).contains(Node.Role.DATASERVER);
-        assertThat(tell(role -> new ClusterCommand.SetDocument(own, 1, ByteBuffer.allocate(1))))
+        assertThat(rolesThatMaySubmit(role -> new ClusterCommand.SetDocument(own, 1, ByteBuffer.allocate(1))))
                 .isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new ClusterCommand.RedeemToken(
+        assertThat(rolesThatMaySubmit(role -> new ClusterCommand.RedeemToken(
                         "t", ByteBuffer.allocate(32), role, self(role), ByteBuffer.allocate(32))))
                 .isEqualTo(METASERVER);
-        assertThat(tell(role -> new ClusterCommand.InitializeCluster(new ClusterId(OTHER.value()))))
+        assertThat(rolesThatMaySubmit(role -> new ClusterCommand.InitializeCluster(new ClusterId(OTHER.value()))))
                 .isEqualTo(METASERVER);
     }
 
@@ -385,15 +388,18 @@ final class CallerRightsTest {
 
     @Test
     void aRemovedNodeMayAcknowledgeOnlyItsOwnRemoval() {
-        assertThat(tell(role -> new NodeCommand.RemoveNode(OTHER, true))).isEqualTo(METASERVER);
-        assertThat(tell(role -> new NodeCommand.RemoveNode(OTHER))).isEqualTo(NO_DATASERVER);
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.RemoveNode(OTHER, true)))
+                .isEqualTo(METASERVER);
+        assertThat(rolesThatMaySubmit(role -> new NodeCommand.RemoveNode(OTHER)))
+                .isEqualTo(NO_DATASERVER);
         try {
             IDENTITIES.keySet().forEach(role -> REMOVED.add(self(role)));
-            assertThat(tell(role -> new NodeCommand.AcknowledgeRemoval(self(role), true)))
+            assertThat(rolesThatMaySubmit(role -> new NodeCommand.AcknowledgeRemoval(self(role), true)))
                     .containsExactlyInAnyOrder(Node.Role.values());
-            assertThat(tell(role -> new NodeCommand.AcknowledgeRemoval(OTHER, true)))
+            assertThat(rolesThatMaySubmit(role -> new NodeCommand.AcknowledgeRemoval(OTHER, true)))
                     .isEmpty();
-            assertThat(tell(role -> new NodeCommand.RemoveNode(OTHER))).isEmpty();
+            assertThat(rolesThatMaySubmit(role -> new NodeCommand.RemoveNode(OTHER)))
+                    .isEmpty();
         } finally {
             REMOVED.clear();
         }

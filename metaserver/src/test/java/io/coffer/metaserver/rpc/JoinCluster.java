@@ -86,7 +86,7 @@ final class JoinCluster implements AutoCloseable {
         return server.client();
     }
 
-    <R extends Reply> R tell(SystemGroupCommand<R> command) throws Exception {
+    <R extends Reply> R execute(SystemGroupCommand<R> command) throws Exception {
         return metadata()
                 .submit(GroupId.SYSTEM, RequestId.create(time.millis(), random), command)
                 .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -97,7 +97,7 @@ final class JoinCluster implements AutoCloseable {
         Invitation invitation = Invitation.make(founded.identity().authority(), random);
         long expires =
                 Instant.ofEpochMilli(time.millis()).plus(Duration.ofHours(1)).toEpochMilli();
-        tell(new CreateToken(invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires));
+        execute(new CreateToken(invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires));
         return invitation;
     }
 
@@ -118,7 +118,7 @@ final class JoinCluster implements AutoCloseable {
     }
 
     void register(NodeId node, Node.Role role, String name) throws Exception {
-        tell(new RegisterNode(new Node(node, role, name, "s/r/h", "127.0.0.1:1", "", Node.State.UP, false)));
+        execute(new RegisterNode(new Node(node, role, name, "s/r/h", "127.0.0.1:1", "", Node.State.UP, false)));
     }
 
     @Override

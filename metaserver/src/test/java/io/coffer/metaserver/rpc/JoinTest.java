@@ -155,7 +155,7 @@ final class JoinTest {
     void aNodeThatWasRemovedCantJoinAgainAsItself() throws Exception {
         NodeIdentity joined = cluster.join(keys, cluster.invite(Node.Role.GATEWAY), Node.Role.GATEWAY);
         cluster.register(joined.node(), Node.Role.GATEWAY, "leaving");
-        cluster.tell(new RemoveNode(joined.node()));
+        cluster.execute(new RemoveNode(joined.node()));
         Invitation invitation = cluster.invite(Node.Role.GATEWAY);
         WallClock late = () -> joined.expires().plusSeconds(1).toEpochMilli();
 
@@ -230,7 +230,7 @@ final class JoinTest {
     @Test
     void anUnknownADeletedAndAGuessedTokenAreRefused() throws Exception {
         Invitation deleted = cluster.invite(Node.Role.GATEWAY);
-        cluster.tell(new DeleteToken(deleted.id()));
+        cluster.execute(new DeleteToken(deleted.id()));
         Invitation unknown = Invitation.make(cluster.founded.identity().authority(), cluster.random);
         String[] known = cluster.invite(Node.Role.GATEWAY).text().split("\\.");
         Invitation guessed = Invitation.parse(known[0] + "." + unknown.text().split("\\.")[1] + "." + known[2]);

@@ -117,7 +117,7 @@ final class RenewalTest {
     @Test
     void isNotForANodeThatWasRemoved() throws Exception {
         time.advance(Duration.ofHours(2));
-        cluster.tell(new RemoveNode(joined.node()));
+        cluster.execute(new RemoveNode(joined.node()));
 
         assertThat(renewal.renewIfDue()).isFalse();
         assertThat(renewal.get()).isEqualTo(joined);

@@ -150,7 +150,7 @@ final class BucketChecks {
         group.pass(StateLimits.RETIRE_GRACE.toMillis() + 1);
         boolean more = true;
         while (more) {
-            more = group.tell(new ReclaimCommand.ReleaseParts(100)).more();
+            more = group.execute(new ReclaimCommand.ReleaseParts(100)).more();
         }
         removed.clear();
     }
@@ -174,7 +174,7 @@ final class BucketChecks {
                 break;
             }
             queued.addAll(due);
-            group.tell(new ReclaimCommand.ForgetExtents(due));
+            group.execute(new ReclaimCommand.ForgetExtents(due));
         }
         assertThat(queued).doesNotContainAnyElementsOf(used);
         List<ExtentId> unreferenced = group.ask(new ReclaimQuery.FindUnreferenced(List.copyOf(committed)))
@@ -195,13 +195,13 @@ final class BucketChecks {
         ExtentId standIn =
                 waiting.get(waiting.size() - 1 - random.nextInt(among)).extent();
         ReplaceStandIn command = group.replacement(standIn);
-        group.tell(command);
+        group.execute(command);
         model.successors.put(standIn, command.coded());
         committed.add(command.coded());
-        assertThat(group.tell(command)).isEqualTo(Reply.DONE);
+        assertThat(group.execute(command)).isEqualTo(Reply.DONE);
         ReplaceStandIn late =
                 new ReplaceStandIn(standIn, command.coded().successor(group.nowMillis(), random), command.volume());
-        assertThat(TestGroup.refusal(() -> group.tell(late))).isEqualTo(Refusal.SOURCE_CHANGED);
+        assertThat(TestGroup.refusal(() -> group.execute(late))).isEqualTo(Refusal.SOURCE_CHANGED);
     }
 
     /** Extents whose chunks can be deleted. */

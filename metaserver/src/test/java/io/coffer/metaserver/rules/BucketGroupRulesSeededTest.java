@@ -163,7 +163,7 @@ class BucketGroupRulesSeededTest {
             List<Integer> parts)
             throws RefusedException {
         Refusal expected = refusal(() -> ModelBucket.check(condition, model.current(key)));
-        PutReply reply = tell(command, expected);
+        PutReply reply = execute(command, expected);
         if (reply != null) {
             assertThat(reply.nullVersion()).isEqualTo(versioning != Versioning.ENABLED);
             checks.add(key, new Version(sequence(reply.version()), reply.nullVersion(), false, etag, content, parts));
@@ -200,7 +200,7 @@ class BucketGroupRulesSeededTest {
         if (expected == null && offset >= 0 && offset != size) {
             expected = Refusal.WRONG_OFFSET;
         }
-        CompleteReply reply = tell(
+        CompleteReply reply = execute(
                 new ObjectCommand.AppendObject(
                         PARTITION,
                         key,
@@ -249,7 +249,7 @@ class BucketGroupRulesSeededTest {
             }
             content.addAll(source == null ? List.of() : source.content());
         }
-        CompleteReply reply = tell(
+        CompleteReply reply = execute(
                 new ObjectCommand.ComposeObject(
                         PARTITION, key, TestGroup.OWNER, sources, ObjectAttributes.EMPTY, condition, versioning),
                 expected);
@@ -271,7 +271,7 @@ class BucketGroupRulesSeededTest {
         Refusal expected = from.equals(key)
                 ? Refusal.INVALID_ARGUMENT
                 : source == null ? Refusal.NO_SUCH_KEY : taken ? Refusal.PRECONDITION_FAILED : null;
-        PutReply reply = tell(
+        PutReply reply = execute(
                 new ObjectCommand.RenameObject(
                         PARTITION,
                         from,
@@ -320,7 +320,7 @@ class BucketGroupRulesSeededTest {
         Payload payload = new Payload.Shared(PARTITION, from, id, offset, length);
         ObjectCommand.PutObject command = command(key, etag, length, payload, WriteCondition.NONE);
         if (source == null || source.marker()) {
-            tell(command, Refusal.SOURCE_CHANGED);
+            execute(command, Refusal.SOURCE_CHANGED);
         } else {
             commit(
                     key,
@@ -339,7 +339,7 @@ class BucketGroupRulesSeededTest {
         DeleteTarget target = new DeleteTarget(key, null, match, -1, -1, false);
         Refusal expected = refusal(() -> ModelBucket.check(match, model.current(key)));
         DeleteReply reply =
-                tell(new ObjectCommand.DeleteObject(PARTITION, target, versioning, TestGroup.OWNER), expected);
+                execute(new ObjectCommand.DeleteObject(PARTITION, target, versioning, TestGroup.OWNER), expected);
         if (reply != null) {
             deleted(key, reply);
         }
@@ -367,7 +367,7 @@ class BucketGroupRulesSeededTest {
         String key = key();
         VersionSelector selector = selector(key);
         Version version = model.find(key, selector);
-        DeleteReply reply = tell(TestGroup.delete(key, selector, versioning), null);
+        DeleteReply reply = execute(TestGroup.delete(key, selector, versioning), null);
         if (version == null) {
             assertThat(reply).isEqualTo(new DeleteReply(null, null, false, false));
         } else {
@@ -392,7 +392,7 @@ class BucketGroupRulesSeededTest {
                     false));
         }
         DeletesReply reply =
-                tell(new ObjectCommand.DeleteObjects(PARTITION, targets, versioning, TestGroup.OWNER), null);
+                execute(new ObjectCommand.DeleteObjects(PARTITION, targets, versioning, TestGroup.OWNER), null);
         assertThat(reply).isNotNull();
         for (int i = 0; reply != null && i < targets.size(); i++) {
             DeleteTarget target = targets.get(i);
@@ -407,7 +407,7 @@ class BucketGroupRulesSeededTest {
     private void createUpload() throws RefusedException {
         UploadId upload = group.upload();
         String key = key();
-        tell(
+        execute(
                 new UploadCommand.CreateUpload(
                         PARTITION, key, upload, TestGroup.OWNER, TestGroup.OWNER, ObjectAttributes.EMPTY, null, null),
                 null);
@@ -430,7 +430,7 @@ class BucketGroupRulesSeededTest {
                 ModelBucket.length(content),
                 null,
                 payload);
-        PartReply reply = tell(command, upload == null ? Refusal.NO_SUCH_UPLOAD : null);
+        PartReply reply = execute(command, upload == null ? Refusal.NO_SUCH_UPLOAD : null);
         if (reply != null && upload != null) {
             upload.parts().put(number, new ModelBucket.Part(etag, content));
         }
@@ -475,7 +475,7 @@ class BucketGroupRulesSeededTest {
         expected = names.isEmpty() || refused == null ? expected : refused;
         UploadCommand.CompleteUpload command =
                 new UploadCommand.CompleteUpload(PARTITION, key, id, names, -1, null, condition, versioning);
-        CompleteReply reply = tell(command, expected);
+        CompleteReply reply = execute(command, expected);
         if (reply != null) {
             String etag = HexFormat.of().formatHex(md5.digest()) + "-" + names.size();
             assertThat(reply.etag()).isEqualTo(etag);
@@ -483,14 +483,14 @@ class BucketGroupRulesSeededTest {
             Version version = new Version(sequence(reply.version()), reply.nullVersion(), false, etag, content, sizes);
             model.uploads.remove(id);
             checks.add(key, version);
-            assertThat(tell(command, null)).isEqualTo(reply);
+            assertThat(execute(command, null)).isEqualTo(reply);
         }
     }
 
     private void abortUpload() throws RefusedException {
         UploadId id = anUpload();
         ModelBucket.Upload upload = model.uploads.get(id);
-        tell(
+        execute(
                 new UploadCommand.AbortUpload(PARTITION, upload == null ? "a" : upload.key(), id),
                 upload == null ? Refusal.NO_SUCH_UPLOAD : null);
         model.uploads.remove(id);
@@ -500,16 +500,17 @@ class BucketGroupRulesSeededTest {
         switch (random.nextInt(12)) {
             case 0 -> group.restart();
             case 1, 2 -> group.pass(StateLimits.RETIRE_GRACE.toMillis() / 2);
-            case 3, 4, 5, 6, 7 -> tell(new ReclaimCommand.ReleaseParts(1 + random.nextInt(5)), null);
+            case 3, 4, 5, 6, 7 -> execute(new ReclaimCommand.ReleaseParts(1 + random.nextInt(5)), null);
             default -> {
                 List<ExtentId> due = checks.due();
-                tell(new ReclaimCommand.ForgetExtents(due), null);
+                execute(new ReclaimCommand.ForgetExtents(due), null);
                 due.forEach(committed::remove);
             }
         }
     }
 
-    private <R extends Reply> @Nullable R tell(Command<R> command, @Nullable Refusal expected) throws RefusedException {
+    private <R extends Reply> @Nullable R execute(Command<R> command, @Nullable Refusal expected)
+            throws RefusedException {
         RequestId request = group.request();
         R reply = once(request, command, expected);
         if (random.nextInt(10) == 0) {
@@ -521,7 +522,7 @@ class BucketGroupRulesSeededTest {
     private <R extends Reply> @Nullable R once(RequestId request, Command<R> command, @Nullable Refusal expected)
             throws RefusedException {
         try {
-            R reply = group.tell(request, command);
+            R reply = group.execute(request, command);
             assertThat(expected).as("%s", command).isNull();
             return reply;
         } catch (RefusedException e) {

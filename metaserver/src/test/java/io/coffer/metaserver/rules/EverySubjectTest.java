@@ -45,7 +45,7 @@ class EverySubjectTest {
     private List<Class<?>> takenCommands(TestGroup group) {
         return RandomRecords.leaves(Command.class).stream()
                 .filter(type ->
-                        reachedItsSubject(catchThrowable(() -> group.tell((Command<?>) records.instance(type)))))
+                        reachedItsSubject(catchThrowable(() -> group.execute((Command<?>) records.instance(type)))))
                 .toList();
     }
 

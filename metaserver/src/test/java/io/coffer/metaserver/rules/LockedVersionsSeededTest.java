@@ -134,8 +134,8 @@ class LockedVersionsSeededTest {
         random = new SplittableRandom(seed);
         try (TestGroup opened = TestGroup.bucket(directory)) {
             group = opened;
-            group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
-            group.tell(settings(Versioning.ENABLED, true));
+            group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+            group.execute(settings(Versioning.ENABLED, true));
             for (int step = 0; step < STEPS; step++) {
                 try {
                     step(step);
@@ -154,7 +154,7 @@ class LockedVersionsSeededTest {
         List<Attack> all = List.copyOf(attacks.values());
         BucketGroupCommand<?> command = all.get(random.nextInt(all.size())).aim();
         try {
-            Reply answer = group.tell(command);
+            Reply answer = group.execute(command);
             if (command instanceof ReplaceStandIn replacement) {
                 locked.replaceAll(kept -> kept.after(replacement));
             } else if (command instanceof RewriteCommand.ReplaceRuns replaced) {
@@ -166,7 +166,7 @@ class LockedVersionsSeededTest {
             } else if (answer instanceof PurgedReply reply) {
                 purged = reply.last();
                 // Locked versions stay, and their bucket is reopened.
-                group.tell(TestValues.reopenPartition(BUCKET, PARTITION.partition()));
+                group.execute(TestValues.reopenPartition(BUCKET, PARTITION.partition()));
             }
         } catch (RefusedException e) {
             assertThat(e.refusal()).isNotNull();
@@ -188,7 +188,7 @@ class LockedVersionsSeededTest {
 
     private void lockAnother() throws RefusedException {
         group.pass(DAY); // The claim of a rename would refuse the write.
-        group.tell(settings(Versioning.ENABLED, true));
+        group.execute(settings(Versioning.ENABLED, true));
         String key = key();
         ExtentSlice plain = group.extent(StateLimits.MIN_PART_BYTES).withSeal(seal(SEALED_WITH));
         ExtentSlice extent = random.nextBoolean() ? plain : plain.asStandInFor(TestGroup.CODED_KIND);
@@ -205,17 +205,17 @@ class LockedVersionsSeededTest {
 
     private VersionSelector put(String key, ExtentSlice extent, VersionLock lock) throws RefusedException {
         return new VersionSelector.Exact(
-                group.tell(put(key, new Payload.Extents(List.of(extent)), extent.length(), lock))
+                group.execute(put(key, new Payload.Extents(List.of(extent)), extent.length(), lock))
                         .version());
     }
 
     /** A null version, from before the bucket had versions, locked later; null if the key has a locked one. */
     private @Nullable VersionSelector ofOldTimes(String key, ExtentSlice extent, VersionLock lock)
             throws RefusedException {
-        group.tell(settings(Versioning.UNVERSIONED, false));
+        group.execute(settings(Versioning.UNVERSIONED, false));
         Refusal refused = TestGroup.refusal(
-                () -> group.tell(put(key, new Payload.Extents(List.of(extent)), extent.length(), VersionLock.NONE)));
-        group.tell(settings(Versioning.ENABLED, true));
+                () -> group.execute(put(key, new Payload.Extents(List.of(extent)), extent.length(), VersionLock.NONE)));
+        group.execute(settings(Versioning.ENABLED, true));
         if (refused != null) {
             // A replica can bring a locked null version too.
             assertThat(refused).isEqualTo(Refusal.OBJECT_LOCKED);
@@ -224,12 +224,12 @@ class LockedVersionsSeededTest {
             return null;
         }
         assertThat(locked).noneMatch(kept -> kept.key().equals(key) && VersionSelector.NULL.equals(kept.version()));
-        group.tell(TestValues.changeVersion(
+        group.execute(TestValues.changeVersion(
                 PARTITION,
                 key,
                 VersionSelector.NULL,
                 new VersionChange.Retention(lock.mode(), lock.untilMillis(), lock.eventHold(), false)));
-        group.tell(TestValues.changeVersion(
+        group.execute(TestValues.changeVersion(
                 PARTITION, key, VersionSelector.NULL, new VersionChange.LegalHold(lock.hold())));
         return VersionSelector.NULL;
     }
@@ -252,10 +252,10 @@ class LockedVersionsSeededTest {
     private VersionSelector assembled(String key, ExtentSlice extent, VersionLock lock) throws RefusedException {
         UploadId upload = group.upload();
         ObjectAttributes attributes = ObjectAttributes.EMPTY.withLock(lock);
-        group.tell(new UploadCommand.CreateUpload(PARTITION, key, upload, OWNER, OWNER, attributes, null, null));
-        group.tell(part(key, upload, extent));
+        group.execute(new UploadCommand.CreateUpload(PARTITION, key, upload, OWNER, OWNER, attributes, null, null));
+        group.execute(part(key, upload, extent));
         uploads.put(upload, key);
-        return new VersionSelector.Exact(group.tell(complete(key, upload)).version());
+        return new VersionSelector.Exact(group.execute(complete(key, upload)).version());
     }
 
     private static UploadCommand.PutPart part(String key, UploadId upload, ExtentSlice extent) {
@@ -555,7 +555,7 @@ class LockedVersionsSeededTest {
     /** A partition with locked versions is never closed; one that still was without any is opened again. */
     private void checkOpen() throws RefusedException {
         if (locked.isEmpty()) {
-            group.tell(TestValues.reopenPartition(BUCKET, PARTITION.partition()));
+            group.execute(TestValues.reopenPartition(BUCKET, PARTITION.partition()));
         } else {
             group.usage();
         }
@@ -587,6 +587,6 @@ class LockedVersionsSeededTest {
         for (Locked kept : locked) {
             assertThat(due).doesNotContain(kept.extent().extent());
         }
-        group.tell(new ReclaimCommand.ForgetExtents(List.copyOf(due)));
+        group.execute(new ReclaimCommand.ForgetExtents(List.copyOf(due)));
     }
 }

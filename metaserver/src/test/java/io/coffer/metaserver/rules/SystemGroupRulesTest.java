@@ -74,7 +74,7 @@ class SystemGroupRulesTest {
     }
 
     private @Nullable Refusal refusal(SystemGroupCommand<?> command) {
-        return TestGroup.refusal(() -> group.tell(command));
+        return TestGroup.refusal(() -> group.execute(command));
     }
 
     private @Nullable Refusal queryRefusal(SystemGroupQuery<?> query) {
@@ -88,13 +88,13 @@ class SystemGroupRulesTest {
     }
 
     private void createAccounts() throws RefusedException {
-        group.tell(account(ANN, "ann"));
-        group.tell(account(BOB, "bob"));
+        group.execute(account(ANN, "ann"));
+        group.execute(account(BOB, "bob"));
     }
 
     @Test
     void anAccountIsCreatedOnce() throws RefusedException {
-        Account ann = group.tell(account(ANN, "ann")).account();
+        Account ann = group.execute(account(ANN, "ann")).account();
         assertThat(ann)
                 .isEqualTo(
                         new Account(ANN, "canonical of ann", "ann", "ann@example.com", false, true, group.nowMillis()));
@@ -111,9 +111,9 @@ class SystemGroupRulesTest {
     @Test
     void aDeletedAccountTakesItsKeysAndFreesItsNames() throws RefusedException {
         createAccounts();
-        group.tell(key("K1", ANN));
-        group.tell(key("K2", BOB));
-        group.tell(new AccountCommand.DeleteAccount(ANN));
+        group.execute(key("K1", ANN));
+        group.execute(key("K2", BOB));
+        group.execute(new AccountCommand.DeleteAccount(ANN));
         assertThat(queryRefusal(new AccountQuery.GetAccount(ANN))).isEqualTo(Refusal.NO_SUCH_ACCOUNT);
         assertThat(queryRefusal(new AccountQuery.GetAccessKey("K1"))).isEqualTo(Refusal.NO_SUCH_ACCESS_KEY);
         assertThat(group.ask(new AccountQuery.ListAccessKeys(null)).keys())
@@ -121,7 +121,7 @@ class SystemGroupRulesTest {
                 .containsExactly("K2");
         assertThat(refusal(new AccountCommand.DeleteAccount(ANN))).isEqualTo(Refusal.NO_SUCH_ACCOUNT);
         assertThat(refusal(new AccountCommand.SetAccountEnabled(ANN, true))).isEqualTo(Refusal.NO_SUCH_ACCOUNT);
-        group.tell(account(ANN, "ann"));
+        group.execute(account(ANN, "ann"));
     }
 
     private static AccountCommand.CreateAccessKey key(String key, AccountId account) {
@@ -131,19 +131,19 @@ class SystemGroupRulesTest {
     @Test
     void aKeyIsReadWithItsAccountAsBothAreNow() throws RefusedException {
         createAccounts();
-        group.tell(key("K", ANN));
+        group.execute(key("K", ANN));
         AccessKeyReply read = group.ask(new AccountQuery.GetAccessKey("K"));
         assertThat(read.key())
                 .isEqualTo(
                         new AccessKey("K", ANN, ByteBuffer.wrap(new byte[] {1, 2}), "for K", true, group.nowMillis()));
         assertThat(read.account().enabled()).isTrue();
-        group.tell(new AccountCommand.SetAccountEnabled(ANN, false));
+        group.execute(new AccountCommand.SetAccountEnabled(ANN, false));
         assertThat(group.ask(new AccountQuery.GetAccessKey("K")).account().enabled())
                 .isFalse();
-        group.tell(new AccountCommand.SetAccessKeyEnabled("K", false));
+        group.execute(new AccountCommand.SetAccessKeyEnabled("K", false));
         assertThat(group.ask(new AccountQuery.GetAccessKey("K")).key().enabled())
                 .isFalse();
-        group.tell(new AccountCommand.DeleteAccessKey("K"));
+        group.execute(new AccountCommand.DeleteAccessKey("K"));
         assertThat(queryRefusal(new AccountQuery.GetAccessKey("K"))).isEqualTo(Refusal.NO_SUCH_ACCESS_KEY);
         assertThat(group.ask(new AccountQuery.ListAccessKeys(ANN)).keys()).isEmpty();
     }
@@ -151,7 +151,7 @@ class SystemGroupRulesTest {
     @Test
     void badKeysAreRefused() throws RefusedException {
         createAccounts();
-        group.tell(key("K", ANN));
+        group.execute(key("K", ANN));
         assertThat(refusal(key("K", BOB))).isEqualTo(Refusal.ACCESS_KEY_EXISTS);
         assertThat(refusal(key("L", new AccountId("000000000009")))).isEqualTo(Refusal.NO_SUCH_ACCOUNT);
         assertThat(refusal(key("", ANN))).isEqualTo(Refusal.INVALID_ARGUMENT);
@@ -167,8 +167,8 @@ class SystemGroupRulesTest {
     }
 
     private Bucket active(String name, AccountId owner) throws RefusedException {
-        Bucket bucket = group.tell(bucket(name, owner)).bucket();
-        group.tell(new BucketCommand.ActivateBucket(bucket.id()));
+        Bucket bucket = group.execute(bucket(name, owner)).bucket();
+        group.execute(new BucketCommand.ActivateBucket(bucket.id()));
         return bucket;
     }
 
@@ -179,22 +179,22 @@ class SystemGroupRulesTest {
     @Test
     void aBucketIsCreatedInSteps() throws RefusedException {
         createAccounts();
-        Bucket planned = group.tell(bucket("Photos", ANN)).bucket();
+        Bucket planned = group.execute(bucket("Photos", ANN)).bucket();
         assertThat(planned.state()).isEqualTo(Bucket.State.CREATING);
         assertThat(planned.name()).isEqualTo("Photos");
         assertThat(planned.partitions()).hasSize(1);
         Partition whole = planned.partitions().getFirst();
         assertThat(whole.startKey() + whole.endKey()).isEmpty();
-        assertThat(group.tell(bucket("Photos", ANN)).bucket()).as("going on").isEqualTo(planned);
+        assertThat(group.execute(bucket("Photos", ANN)).bucket()).as("going on").isEqualTo(planned);
         assertThat(refusal(bucket("Photos", BOB))).isEqualTo(Refusal.BUCKET_EXISTS);
-        group.tell(new BucketCommand.ActivateBucket(planned.id()));
-        group.tell(new BucketCommand.ActivateBucket(planned.id()));
+        group.execute(new BucketCommand.ActivateBucket(planned.id()));
+        group.execute(new BucketCommand.ActivateBucket(planned.id()));
         assertThat(read("photos").state()).isEqualTo(Bucket.State.ACTIVE);
         assertThat(refusal(bucket("photos", ANN))).isEqualTo(Refusal.BUCKET_OWNED_BY_YOU);
         assertThat(refusal(bucket("PHOTOS", BOB))).isEqualTo(Refusal.BUCKET_EXISTS);
         assertThat(refusal(bucket("x", new AccountId("000000000009")))).isEqualTo(Refusal.NO_SUCH_ACCOUNT);
         assertThat(refusal(bucket("", ANN))).isEqualTo(Refusal.INVALID_ARGUMENT);
-        Bucket second = group.tell(bucket("second", ANN)).bucket();
+        Bucket second = group.execute(bucket("second", ANN)).bucket();
         assertThat(second.id()).isGreaterThan(planned.id());
         assertThat(second.partitions().getFirst().id()).isGreaterThan(whole.id());
     }
@@ -203,23 +203,23 @@ class SystemGroupRulesTest {
     void aPurgeIsKeptUntilTheBucketGoesOrOnlyLockedVersionsAreLeft() throws RefusedException {
         createAccounts();
         Bucket bucket = active("photos", ANN);
-        group.tell(new BucketCommand.BeginPurge(bucket.id()));
-        group.tell(new BucketCommand.NotePurge(bucket.id(), 2, 3, 0, false));
-        group.tell(new BucketCommand.BeginPurge(bucket.id()));
+        group.execute(new BucketCommand.BeginPurge(bucket.id()));
+        group.execute(new BucketCommand.NotePurge(bucket.id(), 2, 3, 0, false));
+        group.execute(new BucketCommand.BeginPurge(bucket.id()));
         assertThat(read("photos").state()).isEqualTo(Bucket.State.DELETING);
         assertThat(purges()).containsExactly(2L);
-        group.tell(new BucketCommand.CancelBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.CancelBucketDeletion(bucket.id()));
         assertThat(read("photos").state()).as("it goes on").isEqualTo(Bucket.State.DELETING);
-        group.tell(new BucketCommand.NotePurge(bucket.id(), 4, 5, 1, true));
+        group.execute(new BucketCommand.NotePurge(bucket.id(), 4, 5, 1, true));
         assertThat(read("photos").state()).isEqualTo(Bucket.State.ACTIVE);
-        group.tell(new BucketCommand.NotePurge(bucket.id(), 9, 9, 9, false));
+        group.execute(new BucketCommand.NotePurge(bucket.id(), 9, 9, 9, false));
         assertThat(purges()).containsExactly(4L);
-        group.tell(new BucketCommand.BeginPurge(bucket.id()));
+        group.execute(new BucketCommand.BeginPurge(bucket.id()));
         assertThat(purges()).containsExactly(0L);
-        group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.FinishBucketDeletion(bucket.id()));
         assertThat(purges()).isEmpty();
         assertThat(refusal(new BucketCommand.BeginPurge(bucket.id()))).isEqualTo(Refusal.NO_SUCH_BUCKET);
-        Bucket unborn = group.tell(bucket("unborn", ANN)).bucket();
+        Bucket unborn = group.execute(bucket("unborn", ANN)).bucket();
         assertThat(refusal(new BucketCommand.BeginPurge(unborn.id()))).isEqualTo(Refusal.NO_SUCH_BUCKET);
     }
 
@@ -234,24 +234,24 @@ class SystemGroupRulesTest {
         createAccounts();
         Bucket bucket = active("photos", ANN);
         assertThat(refusal(new BucketCommand.FinishBucketDeletion(bucket.id()))).isEqualTo(Refusal.INVALID_ARGUMENT);
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
         assertThat(read("photos").state()).isEqualTo(Bucket.State.DELETING);
         assertThat(refusal(bucket("photos", BOB))).isEqualTo(Refusal.BUCKET_EXISTS);
         assertThat(refusal(new BucketCommand.ActivateBucket(bucket.id()))).isEqualTo(Refusal.NO_SUCH_BUCKET);
         assertThat(refusal(new AccountCommand.DeleteAccount(ANN))).isEqualTo(Refusal.ACCOUNT_NOT_EMPTY);
-        group.tell(new BucketCommand.CancelBucketDeletion(bucket.id()));
-        group.tell(new BucketCommand.CancelBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.CancelBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.CancelBucketDeletion(bucket.id()));
         assertThat(read("photos").state()).isEqualTo(Bucket.State.ACTIVE);
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
-        group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
-        group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.FinishBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.FinishBucketDeletion(bucket.id()));
         assertThat(queryRefusal(new BucketQuery.GetBucket("photos"))).isEqualTo(Refusal.NO_SUCH_BUCKET);
         assertThat(refusal(new BucketCommand.BeginBucketDeletion(bucket.id()))).isEqualTo(Refusal.NO_SUCH_BUCKET);
         assertThat(refusal(new BucketCommand.CancelBucketDeletion(bucket.id()))).isEqualTo(Refusal.NO_SUCH_BUCKET);
-        Bucket again = group.tell(bucket("photos", BOB)).bucket();
+        Bucket again = group.execute(bucket("photos", BOB)).bucket();
         assertThat(again.id()).as("never used again").isNotEqualTo(bucket.id());
-        group.tell(new AccountCommand.DeleteAccount(ANN));
+        group.execute(new AccountCommand.DeleteAccount(ANN));
         assertThat(refusal(new BucketCommand.CancelBucketDeletion(again.id())))
                 .as("still being created")
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
@@ -263,11 +263,11 @@ class SystemGroupRulesTest {
     void anAccountHasABoundedNumberOfBuckets() throws RefusedException {
         createAccounts();
         for (int i = 0; i < StateLimits.MAX_BUCKETS_PER_ACCOUNT; i++) {
-            group.tell(bucket("b" + i, ANN));
+            group.execute(bucket("b" + i, ANN));
         }
         assertThat(refusal(bucket("one-more", ANN))).isEqualTo(Refusal.TOO_MANY_BUCKETS);
-        assertThat(group.tell(bucket("b5", ANN)).bucket().name()).isEqualTo("b5");
-        group.tell(bucket("one-more", BOB));
+        assertThat(group.execute(bucket("b5", ANN)).bucket().name()).isEqualTo("b5");
+        group.execute(bucket("one-more", BOB));
     }
 
     private List<String> list(@Nullable AccountId owner, String prefix, String after, String region, int limit)
@@ -288,7 +288,7 @@ class SystemGroupRulesTest {
             active(name, ANN);
         }
         active("abb", BOB);
-        group.tell(TestValues.createBucket("ad", "ad", ANN, "eu-west-1", "", Versioning.UNVERSIONED));
+        group.execute(TestValues.createBucket("ad", "ad", ANN, "eu-west-1", "", Versioning.UNVERSIONED));
         assertThat(list(ANN, "", "", "", 100)).containsExactly("aa", "ab", "ac", "ad", "b", "cc");
         assertThat(list(null, "", "", "", 100)).containsExactly("aa", "ab", "abb", "ac", "ad", "b", "cc");
         assertThat(list(ANN, "a", "", "", 100)).containsExactly("aa", "ab", "ac", "ad");
@@ -330,8 +330,8 @@ class SystemGroupRulesTest {
 
     private void registerNodesAndDisks() throws RefusedException {
         for (int i = 1; i <= 2; i++) {
-            group.tell(new NodeCommand.RegisterNode(node(i)));
-            group.tell(new NodeCommand.RegisterDisk(disk(i, i), 1));
+            group.execute(new NodeCommand.RegisterNode(node(i)));
+            group.execute(new NodeCommand.RegisterDisk(disk(i, i), 1));
         }
     }
 
@@ -339,8 +339,8 @@ class SystemGroupRulesTest {
     void theClusterIsNamedOnce() throws RefusedException {
         assertThat(group.ask(new ClusterQuery.GetClusterId()).cluster()).isNull();
         ClusterId id = new ClusterId(uuid(1));
-        group.tell(new ClusterCommand.InitializeCluster(id));
-        group.tell(new ClusterCommand.InitializeCluster(id));
+        group.execute(new ClusterCommand.InitializeCluster(id));
+        group.execute(new ClusterCommand.InitializeCluster(id));
         assertThat(refusal(new ClusterCommand.InitializeCluster(new ClusterId(uuid(2)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(group.ask(new ClusterQuery.GetClusterId()).cluster()).isEqualTo(id);
@@ -352,13 +352,13 @@ class SystemGroupRulesTest {
         registerNodesAndDisks();
         assertThat(map())
                 .isEqualTo(ClusterMap.of(4, List.of(node(1), node(2)), List.of(disk(1, 1), disk(2, 2)), List.of()));
-        group.tell(new NodeCommand.RegisterNode(node(1)));
-        group.tell(new NodeCommand.ReportDisk(disk(1, 1).id(), Disk.State.HEALTHY, 1000, 500, 1));
+        group.execute(new NodeCommand.RegisterNode(node(1)));
+        group.execute(new NodeCommand.ReportDisk(disk(1, 1).id(), Disk.State.HEALTHY, 1000, 500, 1));
         assertThat(map().revision()).isEqualTo(4);
-        group.tell(new NodeCommand.ReportDisk(disk(1, 1).id(), Disk.State.READ_ONLY, 1000, 5, 1));
+        group.execute(new NodeCommand.ReportDisk(disk(1, 1).id(), Disk.State.READ_ONLY, 1000, 5, 1));
         assertThat(map().revision()).isEqualTo(5);
         Disk moved = new Disk(disk(1, 1).id(), node(1).id(), "/elsewhere", Disk.State.HEALTHY, 1, 1);
-        group.tell(new NodeCommand.RegisterDisk(moved, 1));
+        group.execute(new NodeCommand.RegisterDisk(moved, 1));
         assertThat(map().disks()).containsEntry(moved.id(), moved);
     }
 
@@ -374,14 +374,15 @@ class SystemGroupRulesTest {
     @Test
     void volumesGetIdsAndEpochsFromTheGroup() throws RefusedException {
         registerNodesAndDisks();
-        Volume first = group.tell(
+        Volume first = group.execute(
                         new VolumeCommand.CreateVolume(volume(1, 1, Volume.State.OPEN, disk(1, 1), disk(2, 2))))
                 .volume();
-        Volume second = group.tell(new VolumeCommand.CreateVolume(volume(1, 1, Volume.State.OPEN, disk(1, 1))))
+        Volume second = group.execute(new VolumeCommand.CreateVolume(volume(1, 1, Volume.State.OPEN, disk(1, 1))))
                 .volume();
         assertThat(second.id().value()).isEqualTo(first.id().value() + 1);
         Volume closed = volume(second.id().value(), 1, Volume.State.READ_ONLY, disk(2, 2));
-        Volume updated = group.tell(new VolumeCommand.UpdateVolume(closed, 1)).volume();
+        Volume updated =
+                group.execute(new VolumeCommand.UpdateVolume(closed, 1)).volume();
         assertThat(updated.epoch()).isEqualTo(2);
         assertThat(map().volumes().get(second.id())).isEqualTo(updated);
         assertThat(refusal(new VolumeCommand.UpdateVolume(closed, 1))).isEqualTo(Refusal.STALE_EPOCH);
@@ -402,7 +403,7 @@ class SystemGroupRulesTest {
     @Test
     void aRestartKeepsAllOfIt() throws RefusedException {
         createAccounts();
-        group.tell(key("K", ANN));
+        group.execute(key("K", ANN));
         Bucket bucket = active("photos", ANN);
         registerNodesAndDisks();
         ClusterMap before = map();
@@ -410,12 +411,12 @@ class SystemGroupRulesTest {
         assertThat(map()).isEqualTo(before);
         assertThat(read("photos").id()).isEqualTo(bucket.id());
         assertThat(group.ask(new AccountQuery.GetAccessKey("K")).account().id()).isEqualTo(ANN);
-        assertThat(group.tell(bucket("next", ANN)).bucket().id()).isGreaterThan(bucket.id());
+        assertThat(group.execute(bucket("next", ANN)).bucket().id()).isGreaterThan(bucket.id());
     }
 
     @Test
     void commandsOfBucketGroupsAreRefused() {
-        assertThat(TestGroup.refusal(() -> group.tell(new ReclaimCommand.ReleaseParts(1))))
+        assertThat(TestGroup.refusal(() -> group.execute(new ReclaimCommand.ReleaseParts(1))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
     }
 }

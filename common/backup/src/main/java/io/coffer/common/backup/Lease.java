@@ -78,7 +78,9 @@ final class Lease implements Closeable {
                 watch(other, others);
             }
             // The pause is random, so that two writers do not collide again and again.
-            environment.pause().sleep(POLL_INTERVAL.plusMillis(environment.random().nextInt((int) POLL_INTERVAL.toMillis())));
+            environment
+                    .pause()
+                    .sleep(POLL_INTERVAL.plusMillis(environment.random().nextInt((int) POLL_INTERVAL.toMillis())));
         }
     }
 

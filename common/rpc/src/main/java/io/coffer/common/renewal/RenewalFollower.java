@@ -38,7 +38,7 @@ public final class RenewalFollower {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
     private static final Duration IDLE = Duration.ofHours(1);
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Duties duties;
     private final Signal woken = new Signal();
 
@@ -51,7 +51,7 @@ public final class RenewalFollower {
     private String problem = "";
 
     /** @param keys the node's directory of keys */
-    public record Parts(
+    public record Dependencies(
             CertificateRenewal identity,
             FileSystem keys,
             SystemGroupCalls<MetadataUnavailableException> metadata,
@@ -73,8 +73,8 @@ public final class RenewalFollower {
         void changeKey(UnaryOperator<ClusterKey> change) throws IOException;
     }
 
-    public RenewalFollower(Parts parts, Duties duties) {
-        this.parts = parts;
+    public RenewalFollower(Dependencies dependencies, Duties duties) {
+        this.dependencies = dependencies;
         this.duties = duties;
     }
 
@@ -94,20 +94,20 @@ public final class RenewalFollower {
 
     /** Makes one call to the driver, and carries out its answer. */
     public void follow() throws IOException, MetadataUnavailableException, InterruptedException {
-        boolean isActive = isWanted || !pause.equals(IDLE) || NewNodeKey.existsIn(parts.keys);
+        boolean isActive = isWanted || !pause.equals(IDLE) || NewNodeKey.existsIn(dependencies.keys);
         if (!isActive) {
             return;
         }
         isWanted = false;
         pause = AFTER_FAILURE;
-        NodeIdentity self = parts.identity.get();
-        Optional<Renewal> running = Renewal.stored(parts.metadata)
+        NodeIdentity self = dependencies.identity.get();
+        Optional<Renewal> running = Renewal.stored(dependencies.metadata)
                 .read()
                 .value()
                 .filter(one -> one.isRunning() && one.step() != RenewalStep.PREPARED)
                 .filter(one -> one.trusts(self.node()) && !one.hasFailed());
         if (running.isEmpty()) {
-            NewNodeKey.destroy(parts.keys);
+            NewNodeKey.destroy(dependencies.keys);
             newKey = null;
             pause = IDLE;
             return;
@@ -115,18 +115,18 @@ public final class RenewalFollower {
         Renewal renewal = running.get();
         NewNodeKey key = newKey;
         if (key == null || !key.isFor(renewal.id())) {
-            key = NewNodeKey.findOrMake(parts.keys, renewal.id(), self.node(), parts.random);
+            key = NewNodeKey.findOrMake(dependencies.keys, renewal.id(), self.node(), dependencies.random);
             newKey = key;
             finished = "";
             problem = "";
             LOG.info("the {} takes part in a renewal of secrets with the key {}", self.self(), key.fingerprint());
         }
-        FollowResponse answer = parts.driver.follow(
+        FollowResponse answer = dependencies.driver.follow(
                 renewal.driverAddress(),
                 FollowRequest.newBuilder()
                         .setId(renewal.toMessage().getId())
                         .setCertificateRequest(key.request())
-                        .addAllHosts(parts.identity.hosts())
+                        .addAllHosts(dependencies.identity.hosts())
                         .setFinished(finished)
                         .setProblem(problem)
                         .build());
@@ -160,7 +160,7 @@ public final class RenewalFollower {
         switch (step) {
             case TRUST -> {
                 X509Certificate next = certificate(answer.getAuthority());
-                parts.identity.change(own -> own.trusting(
+                dependencies.identity.change(own -> own.trusting(
                         Stream.concat(own.trusted().stream(), Stream.of(next)).toList()));
             }
             case PRESENT -> {
@@ -168,9 +168,9 @@ public final class RenewalFollower {
                         key.privateKey(),
                         List.of(certificate(answer.getCertificate())),
                         certificate(answer.getAuthority()));
-                parts.identity.change(own -> next.trusting(own.trusted()));
+                dependencies.identity.change(own -> next.trusting(own.trusted()));
             }
-            case DISTRUST -> parts.identity.change(own -> own.trusting(List.of()));
+            case DISTRUST -> dependencies.identity.change(own -> own.trusting(List.of()));
             case SHARE_KEY, USE_KEY -> {
                 if (!answer.getClusterKey().isEmpty()) {
                     ClusterKey given = ClusterKey.of(answer.getClusterKey().toByteArray());

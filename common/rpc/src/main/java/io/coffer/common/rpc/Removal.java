@@ -14,14 +14,14 @@ public final class Removal {
     private Removal() {}
 
     /** Ends a call of a node that was removed. */
-    public static void tell(ServerCall<?, ?> call, NodeId caller) {
+    public static void refuse(ServerCall<?, ?> call, NodeId caller) {
         Metadata trailers = new Metadata();
         trailers.put(MARK, caller.toString());
         call.close(Status.PERMISSION_DENIED.withDescription(text(caller)), trailers);
     }
 
     /** Whether that is why a call failed. */
-    public static boolean isToldBy(Throwable failure) {
+    public static boolean isCauseOf(Throwable failure) {
         Metadata trailers = Status.trailersFromThrowable(failure);
         return trailers != null && trailers.containsKey(MARK);
     }

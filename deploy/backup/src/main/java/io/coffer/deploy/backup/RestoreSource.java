@@ -93,7 +93,8 @@ public final class RestoreSource implements Closeable {
      * @param wanted the backup's id; empty for the newest
      * @param out gets lines for the operator
      */
-    public static RestoreSource open(BackupPlace place, Optional<String> wanted, Consumer<String> out) throws IOException {
+    public static RestoreSource open(BackupPlace place, Optional<String> wanted, Consumer<String> out)
+            throws IOException {
         BackupTarget target = place.open();
         try {
             BackupRepository repository = BackupRepository.openToRead(target, place.backupKey());
@@ -177,7 +178,7 @@ public final class RestoreSource implements Closeable {
     }
 
     /** Prints a line for the operator. Any thread may call it. */
-    public synchronized void tell(String line) {
+    public synchronized void print(String line) {
         out.accept(line);
     }
 
@@ -199,9 +200,9 @@ public final class RestoreSource implements Closeable {
 
     private void copyGroups(MetadataRestore restore) throws IOException {
         FileSystem images = restore.files();
-        RestoreProgress progress = new RestoreProgress(this::tell, WallClock.SYSTEM).showing(display);
+        RestoreProgress progress = new RestoreProgress(this::print, WallClock.SYSTEM).showing(display);
         if (restore.resume(summary().id(), progress)) {
-            tell("Continuing an interrupted restore of this backup.");
+            print("Continuing an interrupted restore of this backup.");
         }
         ImageDownload download = new ImageDownload(backup, images, progress);
         long usable = download.keepIntactFiles() + images.space().usableBytes();
@@ -209,13 +210,13 @@ public final class RestoreSource implements Closeable {
             throw new BackupException(
                     "the backup has " + rounded(summary().bytes()) + ", and the disk has room for " + rounded(usable));
         }
-        tell("Reading backup " + summary().id() + " (" + rounded(summary().bytes()) + ").");
+        print("Reading backup " + summary().id() + " (" + rounded(summary().bytes()) + ").");
         try {
             download.copyMissingFiles();
         } catch (IOException e) {
             if (!(e instanceof DamagedException) && !NoSpaceException.isBehind(e)) {
                 restore.keep();
-                tell("Run the restore again to continue. Its files stay in " + images + ".");
+                print("Run the restore again to continue. Its files stay in " + images + ".");
             }
             throw e;
         }
@@ -242,13 +243,13 @@ public final class RestoreSource implements Closeable {
                 WallClock.SYSTEM.millis());
         if (states.version() > version) {
             endUnheldGrants(states);
-            tell("Objects were encrypted after this backup, so the restored store has cluster version "
+            print("Objects were encrypted after this backup, so the restored store has cluster version "
                     + states.version() + " and cannot be rolled back to an earlier release.");
         }
-        tellLost(states);
+        printLost(states);
         DiskSurvey.Unknown unknown = states.survey().unknown();
         if (unknown.chunks() > 0) {
-            tell(
+            print(
                     unknown.chunks() + " chunks of " + rounded(unknown.bytes()) + " are not in the backup, stored from "
                             + Instant.ofEpochMilli(unknown.oldestMillis()) + " to "
                             + Instant.ofEpochMilli(unknown.newestMillis())
@@ -276,26 +277,26 @@ public final class RestoreSource implements Closeable {
         return lost.get();
     }
 
-    private void tellLost(RestoredMetadata states) {
+    private void printLost(RestoredMetadata states) {
         lost.set(0);
         LostVersions.Totals totals = new LostVersions(states).find(one -> {
             lost.incrementAndGet();
-            tell("lost: " + one.bucket() + "/" + printable(one.key())
+            print("lost: " + one.bucket() + "/" + printable(one.key())
                     + (one.version().isEmpty()
                             ? ""
                             : " (version " + one.version() + (one.kept() ? ", kept by the recovery window)" : ")")));
         });
         long all = totals.versions();
         if (lost.get() > 0) {
-            tell(lost + " of " + all + " objects and older versions can't be read from these disks."
+            print(lost + " of " + all + " objects and older versions can't be read from these disks."
                     + " Any that moved to a remote tier after the backup return when you take that tier over.");
         } else if (totals.tiered() > 0) {
-            tell("Nothing is missing on the disks (objects and older versions: " + all + ").");
+            print("Nothing is missing on the disks (objects and older versions: " + all + ").");
         } else {
-            tell("Nothing of the backup is lost (objects and older versions: " + all + ").");
+            print("Nothing of the backup is lost (objects and older versions: " + all + ").");
         }
         if (totals.tiered() > 0) {
-            tell("Not checked: the bytes that " + totals.tiered()
+            print("Not checked: the bytes that " + totals.tiered()
                     + " of them have in remote tiers. Start the store, and run"
                     + " 'coffer admin verify --quick', which names the versions that a tier has lost.");
         }

@@ -66,10 +66,10 @@ final class RestoreSourceTest {
                 temp.resolve("scratch").toString(),
                 temp.resolve("listings").toString(),
                 new RestoreProgress(_ -> {}, WallClock.SYSTEM))) {
-            states.tell(new AccountCommand.CreateAccount(lab, "5".repeat(64), "lab", "", false));
-            states.tell(new IdentityCommand.PutEntity(
+            states.apply(new AccountCommand.CreateAccount(lab, "5".repeat(64), "lab", "", false));
+            states.apply(new IdentityCommand.PutEntity(
                     new User(new EntityInfo("AIDA1", lab, "ann", "/", "", Map.of(), 1, 1, 0))));
-            states.tell(new IdentityCommand.PutEntity(
+            states.apply(new IdentityCommand.PutEntity(
                     new Role(new EntityInfo("AROA1", lab, "backup", "/", "", Map.of(), 1, 1, 0), trust)));
 
             RestoreSource.endUnheldGrants(states);

@@ -130,7 +130,8 @@ final class BucketItems {
             Optional<ShownWindow> window =
                     store.exists(bucket) ? store.find(ShownWindow.class, path(store) + "/window") : Optional.empty();
             long next = window.map(ShownWindow::nextLengthSeconds).orElse(-1L);
-            boolean waits = length.toSeconds() < window.map(ShownWindow::lengthSeconds).orElse(0L);
+            boolean waits =
+                    length.toSeconds() < window.map(ShownWindow::lengthSeconds).orElse(0L);
             return next == length.toSeconds()
                     ? Finding.SAME
                     : Finding.set(

@@ -115,7 +115,9 @@ final class CredentialItems {
                     return present.equals(Optional.of(policy))
                             ? Finding.SAME
                             : Finding.set(
-                                    present.filter(JsonNode::isObject).map(JsonNode::toString).orElse(""),
+                                    present.filter(JsonNode::isObject)
+                                            .map(JsonNode::toString)
+                                            .orElse(""),
                                     policy.toString(),
                                     () -> store.send("PATCH", "keys/" + id, Map.of("policy", policy)));
                 })));
@@ -125,8 +127,7 @@ final class CredentialItems {
         if (key.description().equals(AccessKey.ROOT_KEY)) {
             return Finding.conflict("this is the key that the store is started with");
         }
-        return key.accountId().equals(store.accountId(account))
-                        && key.user().equalsIgnoreCase(user)
+        return key.accountId().equals(store.accountId(account)) && key.user().equalsIgnoreCase(user)
                 ? Finding.SAME
                 : Finding.conflict("the access key belongs to somebody else");
     }

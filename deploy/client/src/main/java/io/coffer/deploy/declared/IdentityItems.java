@@ -151,7 +151,8 @@ final class IdentityItems {
                         return Finding.set(
                                 "", shown, () -> store.send("POST", "accounts/" + account + "/" + collection, fields));
                     }
-                    return found.get() instanceof ShownUser user && !user.origin().isEmpty()
+                    return found.get() instanceof ShownUser user
+                                    && !user.origin().isEmpty()
                             ? Finding.conflict("the name belongs to a person of a directory or an identity provider")
                             : Finding.SAME;
                 }));

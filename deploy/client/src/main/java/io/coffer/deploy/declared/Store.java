@@ -164,7 +164,9 @@ public final class Store implements AutoCloseable {
         Optional<Bucket> found = listedBucket(name, Map.of("account", account, "prefix", name));
         // The listed name may begin with that of the tenant.
         return found.isEmpty()
-                        && account(account).filter(owner -> !owner.tenant().isEmpty()).isPresent()
+                        && account(account)
+                                .filter(owner -> !owner.tenant().isEmpty())
+                                .isPresent()
                 ? listedBucket(name, Map.of("account", account))
                 : found;
     }
@@ -259,8 +261,7 @@ public final class Store implements AutoCloseable {
     }
 
     private boolean usesOwnKey(String account) {
-        return account.equals(ownAccount())
-                && (!isOperator() || caller.user().isEmpty());
+        return account.equals(ownAccount()) && (!isOperator() || caller.user().isEmpty());
     }
 
     /** @param life empty for a key that does not expire */

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A policy of an export, prepared so that it allows no more here than at MinIO. The store translates every policy that arrives by MinIO's
  * protocol ({@link MinioDialect}). This class also removes the permissions that had no effect at MinIO, and words the differences.
  */
-final class ExportedPolicy {
+public final class ExportedPolicy {
     /** MinIO accepts these actions in a permission, but asks for the action without "Version". */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "s3:DeleteObjectVersion",
@@ -40,7 +40,7 @@ final class ExportedPolicy {
     }
 
     /** The policy of users, groups or a key. */
-    static ExportedPolicy ofIdentity(JsonNode exported) {
+    public static ExportedPolicy ofIdentity(JsonNode exported) {
         JsonNode prepared = exported.deepCopy();
         boolean lossless = removeRepeatedUserIds(prepared);
         String named = USER_ID.matcher(prepared.toString()).replaceAll("aws:username");
@@ -104,7 +104,7 @@ final class ExportedPolicy {
         return policy;
     }
 
-    JsonNode document() {
+    public JsonNode document() {
         return document;
     }
 

@@ -22,12 +22,12 @@ public final class MinioExport {
     /** The most that a file may hold, packed or unpacked. It is enough for some 100,000 users and keys, and fits the heap of a command. */
     public static final int MAX_BYTES = 32 << 20;
 
-    static final String POLICIES = "policies.json";
-    static final String USERS = "users.json";
-    static final String GROUPS = "groups.json";
+    public static final String POLICIES = "policies.json";
+    public static final String USERS = "users.json";
+    public static final String GROUPS = "groups.json";
     static final String SERVICE_ACCOUNTS = "svcaccts.json";
-    static final String USER_POLICIES = "user_mappings.json";
-    static final String GROUP_POLICIES = "group_mappings.json";
+    public static final String USER_POLICIES = "user_mappings.json";
+    public static final String GROUP_POLICIES = "group_mappings.json";
     static final String DIRECTORY_USER_POLICIES = "stsuser_mappings.json";
 
     private static final String IDENTITY_FOLDER = "iam-assets";
@@ -106,7 +106,7 @@ public final class MinioExport {
     }
 
     /** The entries of one of the files about identities, by name; none if the export lacks the file. */
-    NavigableMap<String, JsonNode> entries(String file) {
+    public NavigableMap<String, JsonNode> entries(String file) {
         NavigableMap<String, JsonNode> entries = new TreeMap<>();
         if (identities.containsKey(file)) {
             identities.get(file).forEachEntry(entries::put);

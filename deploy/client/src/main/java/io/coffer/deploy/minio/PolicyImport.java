@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** Imports the policies of an export, and then attaches them to users and groups. */
-final class PolicyImport {
+public final class PolicyImport {
     private static final String POLICY = "policy";
     private static final String ATTACHMENT = "attachment";
 
@@ -70,7 +70,7 @@ final class PolicyImport {
     }
 
     /** The name under which a policy of the export is created. */
-    static String nameIfChanged(String name) {
+    public static String nameIfChanged(String name) {
         return BuiltInPolicies.all().stream().anyMatch(builtIn -> builtIn.name().equals(name))
                 ? name + CHANGED_SUFFIX
                 : name;
@@ -180,7 +180,7 @@ final class PolicyImport {
                         .anyMatch(effect -> !effect.asString("").equals("Allow"));
     }
 
-    static List<String> named(JsonNode mapping) {
+    public static List<String> named(JsonNode mapping) {
         return Arrays.stream(mapping.path("policy").asString("").split(",", -1))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
-import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
-import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.gateway.core.outbound.Trust;
 import java.io.File;

@@ -59,7 +59,7 @@ final class CombinedProcessTest {
             cluster.stop();
 
             RoleProcess node = cluster.startCombined();
-            admin.tell("DELETE", "nodes", "gate");
+            admin.submit("DELETE", "nodes", "gate");
             await().atMost(Duration.ofMinutes(1)).until(() -> node.console().isEmpty());
             assertThat(admin.list(Map.of(), "nodes")).hasSize(2);
             cluster.stop();

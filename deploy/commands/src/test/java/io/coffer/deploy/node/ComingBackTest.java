@@ -137,7 +137,7 @@ final class ComingBackTest {
             cluster.startGateway("");
             assertThat(dismissed).hasValue(0);
 
-            admin.tell("DELETE", "nodes", "gate");
+            admin.submit("DELETE", "nodes", "gate");
 
             await().atMost(Duration.ofMinutes(1)).until(() -> dismissed.get() == 1);
             assertThat(addresses(cluster)).hasSize(2);

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.coffer.common.suite.GeneratedPage;
-import io.coffer.deploy.cli.shared.CommandGroup;
 import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.shared.CommandGroup;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -92,7 +92,7 @@ final class DeclaredStartTest {
                     .containsExactlyInAnyOrder("KEPT", "REVOKED");
             assertThat(objects(admin, "photos")).isEqualTo(10);
 
-            admin.tell("DELETE", "keys", "REVOKED");
+            admin.submit("DELETE", "keys", "REVOKED");
             admin.send("PATCH", Map.of("objects", 6), "buckets", "logs", "quota");
             Files.writeString(file, STATE.formatted(20, "second-secret"));
             cluster.startOtherGateway("gate0", "").close();
@@ -122,7 +122,7 @@ final class DeclaredStartTest {
                 AdminClient admin = cluster.admin()) {
             JsonNode leaked = admin.post(Map.of("account", "root"), "keys");
             String id = leaked.path("accessKey").asString();
-            admin.tell("POST", "keys", id, "disable");
+            admin.submit("POST", "keys", id, "disable");
             cluster.declare(Files.writeString(
                     directory.resolve("state.yaml"),
                     "keys: [{access-key: '%s', secret: '%s'}]"
@@ -131,7 +131,7 @@ final class DeclaredStartTest {
 
             String rotated =
                     admin.post(Map.of(), "keys", id, "rotate").path("secretKey").asString();
-            admin.tell("POST", "keys", id, "enable");
+            admin.submit("POST", "keys", id, "enable");
             try (RoleProcess again = cluster.startOtherGateway("gate0", "");
                     AdminClient holder = new AdminClient(
                             again.console().orElseThrow(), id, rotated, Trust.SYSTEM, InstantSource.system())) {

@@ -31,10 +31,10 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
-import io.coffer.metaserver.backup.BackupRenewal;
-import io.coffer.metaserver.backup.BackupSource;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.recovery.DiskSeeds;
+import io.coffer.metaserver.backup.BackupRenewal;
+import io.coffer.metaserver.backup.BackupSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -287,7 +287,7 @@ final class DiskBackupTest {
         Path generation = disk().resolve("backup/" + awaitCurrentAndVerified().generation());
         try (AdminClient admin = cluster.admin();
                 InputStream seed = SOON.until(() -> Files.newInputStream(generation.resolve(Seed.NAME)), _ -> true)) {
-            admin.tell("POST", "nodes", "data", "drain");
+            admin.submit("POST", "nodes", "data", "drain");
             SOON.until(() -> admin.list(Map.of(), "drains")
                     .path(0)
                     .path("state")
@@ -303,7 +303,7 @@ final class DiskBackupTest {
                     .isPresent());
             assertThat(files()).as("a new seed").isEmpty();
 
-            admin.tell("POST", "nodes", "data", "undrain");
+            admin.submit("POST", "nodes", "data", "undrain");
             SOON.until(() -> DiskSeeds.open(List.of(DiskSeeds.read(RealFileSystem.at(disk()))), next)
                     .isPresent());
             assertThat(backups.state().cleared()).isEmpty();

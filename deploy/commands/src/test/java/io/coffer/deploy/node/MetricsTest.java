@@ -146,7 +146,8 @@ class MetricsTest {
         assertThat(all(DOCUMENTED, page)).isEqualTo(all(EXPORTED, scraped.toString()));
         GeneratedPage.assertCurrent("reference/metrics.md", withCurrentRows(page, scraped.toString()));
         String dashboard = Files.readString(
-                Sources.root().resolve("deploy/processes/src/main/resources/grafana/coffer.json"), StandardCharsets.UTF_8);
+                Sources.root().resolve("deploy/processes/src/main/resources/grafana/coffer.json"),
+                StandardCharsets.UTF_8);
         assertThat(all(USED, dashboard)).isNotEmpty().isSubsetOf(samples(scraped.toString()));
     }
 

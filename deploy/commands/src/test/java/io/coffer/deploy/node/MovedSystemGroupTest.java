@@ -29,10 +29,10 @@ final class MovedSystemGroupTest {
             cluster.startSecondMetaserver(cluster.token("metaserver"));
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
-                    .untilAsserted(() -> admin.tell("POST", "metaservers", "meta-2"));
-            admin.tell("POST", "nodes", "meta", "drain");
+                    .untilAsserted(() -> admin.submit("POST", "metaservers", "meta-2"));
+            admin.submit("POST", "nodes", "meta", "drain");
             assertThat(logsOfTheFounder()).isPositive();
-            admin.tell("DELETE", "metaservers", "meta");
+            admin.submit("DELETE", "metaservers", "meta");
             await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> logsOfTheFounder() == 0);
             cluster.stop();
 

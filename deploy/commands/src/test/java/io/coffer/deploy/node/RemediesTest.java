@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.client.Terminal;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -63,7 +63,7 @@ final class RemediesTest {
         public String ask(String prompt) {
             Matcher seed = Pattern.compile("Seed: +(\\w+)").matcher(screen.toString());
             if (seed.find()) {
-                return new Seed(seed.group(1)).code(System.currentTimeMillis() / Seed.STEP_MILLIS);
+                return new TotpSecret(seed.group(1)).code(System.currentTimeMillis() / TotpSecret.STEP_MILLIS);
             }
             return prompt.contains("code") ? recoveryCodes.remove() : "y";
         }

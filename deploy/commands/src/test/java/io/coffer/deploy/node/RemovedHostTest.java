@@ -58,7 +58,7 @@ final class RemovedHostTest {
     void aMemberAndANodeThatIsMerelyRefusedKeepTheirKeys() throws Exception {
         byte[] before = Files.readAllBytes(key);
         RemovedHost.leave(List.of(gateway), List.of());
-        group.tell(new NodeCommand.RemoveNode(id));
+        group.submit(new NodeCommand.RemoveNode(id));
         Files.writeString(temp.resolve("gate/removed-in-order"), "coffer-removed-in-order: 1\nan earlier node\n");
         RemovedHost.leave(List.of(gateway), List.of());
 
@@ -69,7 +69,7 @@ final class RemovedHostTest {
 
     @Test
     void anInterruptedDestructionIsFinishedAndOnlyThenReported() throws Exception {
-        group.tell(new NodeCommand.RemoveNode(id, true));
+        group.submit(new NodeCommand.RemoveNode(id, true));
         Path own = Files.writeString(temp.resolve("gate/notes"), "the operator's");
         Path obstacle = Files.writeString(temp.resolve("gate/meta"), "no directory");
         try (InputStream opened = Files.newInputStream(key)) {
@@ -90,7 +90,7 @@ final class RemovedHostTest {
 
     @Test
     void aHostWithAFormerRoleKeepsItsKeysAndReportsNoDestruction() throws Exception {
-        group.tell(new NodeCommand.RemoveNode(id, true));
+        group.submit(new NodeCommand.RemoveNode(id, true));
         NodeConfig other = cluster.metaserver().node();
         RemovedHost.leave(List.of(other, gateway), List.of());
 

@@ -5,6 +5,7 @@ import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.ListedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PreparedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
@@ -34,7 +35,7 @@ record RenewingCluster(SmallCluster cluster, Path directory) {
 
     PreparedRenewal begin(String... hosts) throws AdminFailure {
         try (AdminClient admin = cluster.admin()) {
-            PreparedRenewal prepared = admin.read(
+            PreparedRenewal prepared = Answers.read(
                     PreparedRenewal.class, admin.post(Map.of("trust", List.of(hosts)), "secrets", "renewal"));
             admin.send("POST", Map.of("id", prepared.id()), "secrets", "renewal", "confirm");
             return prepared;
@@ -52,7 +53,7 @@ record RenewingCluster(SmallCluster cluster, Path directory) {
 
     ListedRenewal last() throws AdminFailure {
         try (AdminClient admin = cluster.admin()) {
-            return admin.read(SecretsStatus.class, admin.get("secrets")).renewal();
+            return Answers.read(SecretsStatus.class, admin.get("secrets")).renewal();
         }
     }
 

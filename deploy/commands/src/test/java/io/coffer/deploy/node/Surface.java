@@ -2,9 +2,9 @@ package io.coffer.deploy.node;
 
 import io.coffer.common.config.ConfigKey;
 import io.coffer.common.config.ConfigSchema;
-import io.coffer.deploy.cli.tree.CommandTree;
-import io.coffer.deploy.cli.server.ServerCommand;
 import io.coffer.deploy.cli.admin.client.AdminClient;
+import io.coffer.deploy.cli.server.ServerCommand;
+import io.coffer.deploy.cli.tree.CommandTree;
 import io.coffer.deploy.config.DataserverConfig;
 import io.coffer.deploy.config.GatewayConfig;
 import io.coffer.deploy.config.HardwareConfig;

@@ -12,10 +12,10 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.backup.LocalStores;
-import io.coffer.deploy.cli.shared.RestoreOptions;
 import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
+import io.coffer.deploy.cli.shared.RestoreOptions;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.hardware.FakeHost;
@@ -112,7 +112,7 @@ final class SharedKeyTest {
                 assertThat(drained.resolve("keys")).isEmptyDirectory();
                 assertThat(drained.resolve("meta")).isEmptyDirectory();
 
-                admin.tell("POST", "disks", disk, "undrain");
+                admin.submit("POST", "disks", disk, "undrain");
                 await().atMost(PATIENCE).until(() -> directory(drained).holdsMetadata());
                 requireRoot(server, drained);
             }
@@ -163,7 +163,7 @@ final class SharedKeyTest {
     /** Returns the id of the directory's disk when that is empty. */
     private static String drain(AdminClient admin, Path drive) throws Exception {
         String disk = directory(drive).diskIdentity().orElseThrow().disk().toString();
-        admin.tell("POST", "disks", disk, "drain");
+        admin.submit("POST", "disks", disk, "drain");
         await().atMost(PATIENCE)
                 .until(() -> admin.get("drains").at("/items/0/state").asString().equals("EMPTY"));
         return disk;

@@ -73,7 +73,7 @@ public final class ClusterMigration {
         long since = System.nanoTime();
         for (boolean first = true; System.nanoTime() - since < STARTING.toNanos(); first = false) {
             // A metaserver of an older store may write this file only now.
-            List<String> metaservers = new StoredSeeds(directory)
+            List<String> metaservers = new StoredMetaservers(directory)
                     .after(List.of()).stream().map(HostPort::toString).toList();
             if (!metaservers.isEmpty()) {
                 try (RemoteMetadataClient metadata = new RemoteMetadataClient(

@@ -23,13 +23,13 @@ import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.RenewalFiles;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
-import io.coffer.metaserver.backup.BackupSource;
 import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.MetadataRestore;
+import io.coffer.metaserver.backup.BackupSource;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.join.AuthorityDocument;
 import io.coffer.metaserver.join.FirstMetaserver;
@@ -91,7 +91,7 @@ public final class ClusterRestore {
         } catch (AlreadyLockedException e) {
             throw new StartException(path + " is in use: stop its metaserver first", e);
         }
-        backup.tell("The backup that was completed at " + backup.summary().time() + " is restored in " + path + ".");
+        backup.print("The backup that was completed at " + backup.summary().time() + " is restored in " + path + ".");
     }
 
     /** Refuses a metaserver whose metadata may still be of use. */
@@ -126,7 +126,7 @@ public final class ClusterRestore {
                     identity,
                     config.rpc().address(),
                     List.of(),
-                    backup::tell)) {
+                    backup::print)) {
                 dataservers.survey(states.survey(), patience);
             }
             positions = backup.renew(states, Optional.of(founder(config, identity)));

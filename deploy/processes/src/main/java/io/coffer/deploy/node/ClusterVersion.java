@@ -30,7 +30,7 @@ final class ClusterVersion {
         ClusterIdReply cluster = read(metadata, "can't read the cluster's version: no metaserver answers");
         if (isOlder(cluster)) {
             try (HeartbeatSender _ =
-                    HeartbeatSender.start(metadata, node.identity().node(), List::of, node.clock(), removal::tell)) {
+                    HeartbeatSender.start(metadata, node.identity().node(), List::of, node.clock(), removal::stop)) {
                 cluster = awaitMigration(metadata, MigrationNotice.forMetaserver(cluster.version()));
             }
         }

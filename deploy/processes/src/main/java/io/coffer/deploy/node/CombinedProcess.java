@@ -193,7 +193,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
     private boolean endIfAllRemoved() {
         boolean all = parts.stream().allMatch(part -> part.removal.isTold());
         if (all) {
-            environment.removal().tell("all roles have ended");
+            environment.removal().stop("all roles have ended");
         }
         return all;
     }
@@ -269,7 +269,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
                 outcomes.add(Optional.empty());
             } catch (StartException | IOException | InterruptedException | RuntimeException | Error e) {
                 String reason = role.word() + ": " + Objects.requireNonNullElse(e.getMessage(), e.toString());
-                outcomes.add(removal.tellIfCauseOf(e) ? Optional.empty() : Optional.of(new StartException(reason, e)));
+                outcomes.add(removal.stopIfCauseOf(e) ? Optional.empty() : Optional.of(new StartException(reason, e)));
             }
         }
 

@@ -90,7 +90,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
             JoinedNode node = resources.add(
                     JoinedNode.join(config.node(), Node.Role.DATASERVER, List.of(host), environment, random));
             RemoteMetadataClient metadata = resources.add(new RemoteMetadataClient(
-                    node.connector(), node.seeds(), RemoteMetadataClient.Settings.DEFAULT, Ticker.SYSTEM));
+                    node.connector(), node.contacts(), RemoteMetadataClient.Settings.DEFAULT, Ticker.SYSTEM));
             node.follow(metadata.watch());
             ClusterVersion.await(node, metadata, environment.removal());
             ClusterClock clock = node.clock();
@@ -133,7 +133,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
                                             Optional.of(self),
                                             joinedRecovery && map.get().revision() == 0),
                                     clock,
-                                    environment.removal()::tell)))
+                                    environment.removal()::stop)))
                     .awaitAnswer();
             resources.add(Presence.register(
                     context.scheduler(), self, map, node.mapChanged(), () -> register(registration, self)));

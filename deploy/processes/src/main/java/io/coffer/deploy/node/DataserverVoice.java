@@ -57,7 +57,7 @@ public final class DataserverVoice implements AutoCloseable {
             throw new IOException("the disk " + id + " has not failed");
         }
         try {
-            group.tell(new NodeCommand.RegisterDisk(
+            group.submit(new NodeCommand.RegisterDisk(
                     new Disk(id, node, "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes()), 0));
         } catch (MetadataUnavailableException | RefusedException e) {
             throw new IOException("the metaservers did not take the loss: " + e.getMessage(), e);

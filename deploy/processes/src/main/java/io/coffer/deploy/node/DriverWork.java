@@ -40,14 +40,14 @@ final class DriverWork implements RenewalDriver.Work {
     /** After this time, the reason why the backup is not yet complete is shown as a problem. */
     private static final Duration USUAL_BACKUP = Duration.ofMinutes(5);
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final RoleContext context;
     private final RenewalWork work;
     private final TimedCalls<MetadataUnavailableException> calls;
     private final Set<NodeId> waking = ConcurrentHashMap.newKeySet();
 
     /** @param address the one at which other nodes call this metaserver */
-    record Parts(
+    record Dependencies(
             JoinedNode node,
             String address,
             LiveClusterKey key,
@@ -56,49 +56,49 @@ final class DriverWork implements RenewalDriver.Work {
             RemoteChunkStores stores,
             Supplier<ClusterMap> map) {}
 
-    DriverWork(Parts parts, RoleContext context) {
-        this.parts = parts;
+    DriverWork(Dependencies dependencies, RoleContext context) {
+        this.dependencies = dependencies;
         this.context = context;
-        this.work = new RenewalWork(parts.gateway);
+        this.work = new RenewalWork(dependencies.gateway);
         this.calls = TimedCalls.of(context.metadata(), context.clock(), context.random(), RenewalDuties.CALL_TIMEOUT);
     }
 
     /** @param leads whether this metaserver leads the system group, and therefore watches the authority's expiry */
     RenewalDriver start(BooleanSupplier leads) throws IOException {
         RenewalDriver driver = new RenewalDriver(
-                new RenewalDriver.Parts(
-                        parts.node.identity().self(),
-                        parts.address,
-                        parts.node.keys(),
-                        parts.key,
+                new RenewalDriver.Dependencies(
+                        dependencies.node.identity().self(),
+                        dependencies.address,
+                        dependencies.node.keys(),
+                        dependencies.key,
                         calls,
-                        parts.map,
+                        dependencies.map,
                         context.clock(),
                         context.random()),
                 this);
         Job expiry = Job.every(JobKind.AUTHORITY_EXPIRY, EXPIRY_CHECKS, () -> renewIfExpiring(driver))
                 .forLeaderOf(() -> leads.getAsBoolean() ? List.of(GroupId.SYSTEM) : List.of())
                 .firstAfter(Duration.ZERO)
-                .wokenBy(parts.node.mapChanged());
+                .wokenBy(dependencies.node.mapChanged());
         context.resources().add(context.scheduler().start(List.of(driver.job(), expiry)));
-        new RenewalDuties(parts.node, Optional.of(parts.key), (step, renewal) -> {
+        new RenewalDuties(dependencies.node, Optional.of(dependencies.key), (step, renewal) -> {
                     if (step == RenewalStep.TRUST && !renewal.driver().equals(context.node())) {
                         // This server may still be working on a renewal that the present one has replaced.
                         driver.lead();
                     } else if (step == RenewalStep.USE_KEY) {
-                        parts.gateway.rootPairs().noteOwn();
+                        dependencies.gateway.rootPairs().noteOwn();
                     }
                 })
-                .start(context, parts.gateway.peers());
+                .start(context, dependencies.gateway.peers());
         return driver;
     }
 
     private void renewIfExpiring(RenewalDriver driver)
             throws IOException, MetadataUnavailableException, RefusedException {
         List<Renewal.Member> members = ExpiringAuthority.dueFor(
-                parts.node.identity().authority().getNotAfter().toInstant(),
+                dependencies.node.identity().authority().getNotAfter().toInstant(),
                 Renewal.stored(calls).read().value(),
-                parts.map.get(),
+                dependencies.map.get(),
                 context.clock().now());
         if (!members.isEmpty()) {
             var _ = driver.prepare(Renewal.Scope.AUTHORITY, members);
@@ -116,17 +116,17 @@ final class DriverWork implements RenewalDriver.Work {
     @Override
     public boolean perform(DrivenRenewal driven) throws Exception {
         switch (driven.renewal().step()) {
-            case TRUST -> parts.forClients.issue();
+            case TRUST -> dependencies.forClients.issue();
             case STORE_AUTHORITY -> {
-                new AuthorityDocument(context.metadata(), parts.key, context.clock(), context.random())
+                new AuthorityDocument(context.metadata(), dependencies.key, context.clock(), context.random())
                         .replace(
                                 driven.authority(),
-                                parts.key.sealer(context.random()).newestOnly());
-                parts.forClients.issue();
+                                dependencies.key.sealer(context.random()).newestOnly());
+                dependencies.forClients.issue();
             }
             case CREDENTIALS -> work.replaceCredentials(driven.prepared());
             case RESEAL -> {
-                parts.forClients.reseal();
+                dependencies.forClients.reseal();
                 work.reseal();
             }
             case BACKUP -> {
@@ -138,7 +138,7 @@ final class DriverWork implements RenewalDriver.Work {
     }
 
     private boolean isBackedUp(Renewal renewal) throws IOException {
-        Optional<String> awaited = work.backups().awaited(parts.map.get(), parts.stores);
+        Optional<String> awaited = work.backups().awaited(dependencies.map.get(), dependencies.stores);
         if (awaited.isPresent() && context.clock().millis() - renewal.stepMillis() > USUAL_BACKUP.toMillis()) {
             throw new IOException(awaited.get());
         }
@@ -149,7 +149,7 @@ final class DriverWork implements RenewalDriver.Work {
     public void wake(NodeId node) {
         if (waking.add(node)) {
             Thread.startVirtualThread(() -> {
-                var _ = parts.gateway.peers().ask(node, RenewalFollower.TOPIC, true, Boolean.class);
+                var _ = dependencies.gateway.peers().ask(node, RenewalFollower.TOPIC, true, Boolean.class);
                 waking.remove(node);
             });
         }

@@ -96,7 +96,7 @@ public final class GatewayProcess implements RoleProcess {
             // connection.
             RemoteMetadataClient metadata = resources.add(new RemoteMetadataClient(
                     JoinedNode.connector(node.tls(), EventLoops.CLIENTS),
-                    node.seeds(),
+                    node.contacts(),
                     RemoteMetadataClient.Settings.DEFAULT,
                     Ticker.SYSTEM));
             node.follow(metadata.watch());
@@ -104,7 +104,7 @@ public final class GatewayProcess implements RoleProcess {
             ClusterClock clock = node.clock();
             Consumer<String> end = why -> {
                 metadata.dismiss(why);
-                environment.removal().tell(why);
+                environment.removal().stop(why);
             };
             LocalRoles local = environment.local();
             HeartbeatSender heartbeats = resources.add(

@@ -71,13 +71,13 @@ public final class JoinedNode implements AutoCloseable {
     private final ClusterClock clock;
     private final ClusterTls tls;
     private final Metaservers metaservers;
-    private final StoredSeeds stored;
+    private final StoredMetaservers stored;
     private final Signal mapChanged = new Signal();
 
     private JoinedNode(
             NodeConfig config,
             List<String> hosts,
-            StoredSeeds stored,
+            StoredMetaservers stored,
             Metaservers metaservers,
             FileSystem directory,
             FileSystem.Lock lock,
@@ -186,7 +186,7 @@ public final class JoinedNode implements AutoCloseable {
                         + " was removed from the cluster, and a new node needs an empty directory";
                 throw new StartException(why, new RefusedException(Refusal.NODE_REMOVED, why));
             }
-            StoredSeeds stored = new StoredSeeds(directory);
+            StoredMetaservers stored = new StoredMetaservers(directory);
             returnIfLeftOut(config, stored.after(config.metaservers()), hosts, environment, random);
             NodeIdentity identity = entry.enter(directory.subdirectory(KEYS));
             Metaservers metaservers = new Metaservers(stored.after(config.metaservers()));
@@ -324,7 +324,7 @@ public final class JoinedNode implements AutoCloseable {
     static RemoteMetadataClient client(NodeIdentity identity, NodeConfig config) throws IOException {
         return new RemoteMetadataClient(
                 connector(new ClusterTls(() -> identity)),
-                new StoredSeeds(config.files())
+                new StoredMetaservers(config.files())
                         .after(config.metaservers()).stream()
                                 .map(HostPort::toString)
                                 .toList(),
@@ -360,9 +360,9 @@ public final class JoinedNode implements AutoCloseable {
     }
 
     /** The dependencies of a gateway on this node. */
-    GatewayRole.Parts gatewayParts(
+    GatewayRole.Dependencies gatewayParts(
             ChunkStores stores, Supplier<ClusterMap> map, String defaultPolicy, LiveClusterKey key, RootKeys rootKeys) {
-        return new GatewayRole.Parts(
+        return new GatewayRole.Dependencies(
                 stores,
                 map,
                 defaultPolicy,
@@ -375,7 +375,7 @@ public final class JoinedNode implements AutoCloseable {
     }
 
     /** The metaservers to begin with. */
-    List<String> seeds() {
+    List<String> contacts() {
         return seedAddresses().stream().map(HostPort::toString).toList();
     }
 

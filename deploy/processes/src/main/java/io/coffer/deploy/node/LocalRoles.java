@@ -170,7 +170,7 @@ public final class LocalRoles {
         long now = sponsor.metadata().birthMillis(sponsor.node().clock().millis());
         try {
             new SystemGroup(sponsor.metadata(), sponsor.node().clock(), random)
-                    .tell(new ClusterCommand.CreateToken(
+                    .submit(new ClusterCommand.CreateToken(
                             invitation.id(),
                             role,
                             ByteBuffer.wrap(invitation.secretHash()),

@@ -28,7 +28,6 @@ import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
-import io.coffer.metaserver.backup.BackupSource;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.RootCredentials;
@@ -48,6 +47,7 @@ import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerConfig;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.background.ClusterBackground;
+import io.coffer.metaserver.backup.BackupSource;
 import io.coffer.metaserver.command.BatchLimits;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.Peer;
@@ -115,13 +115,13 @@ public final class MetaserverProcess implements RoleProcess {
             requireStillMember(node, meta, node.seedAddresses());
             RenewalsService renewals = new RenewalsService();
             meta.joinCluster(
-                    new ClusterConfig(node.node(reachedAt, raft), node.seeds(), background()),
+                    new ClusterConfig(node.node(reachedAt, raft), node.contacts(), background()),
                     node.connector(),
                     server(node),
                     client -> admission(
                             new NodeAdmission(client, key, CertificateAuthority.NODE_LIFE, meta.clock(), random),
                             renewals),
-                    environment.removal()::tell,
+                    environment.removal()::stop,
                     random);
             node.follow(meta.watch());
 
@@ -164,7 +164,8 @@ public final class MetaserverProcess implements RoleProcess {
             ClientCertificateIssuer forClients = new ClientCertificateIssuer(metadata, map, key, meta.clock(), random);
             resources.add(context.scheduler().start(forClients.job(leads)));
             renewals.serve(new DriverWork(
-                            new DriverWork.Parts(node, reachedAt, key, gateway.gateway(), forClients, remote, map),
+                            new DriverWork.Dependencies(
+                                    node, reachedAt, key, gateway.gateway(), forClients, remote, map),
                             context)
                     .start(leads));
             // The authority is in the system group and a restored metaserver gets a new identity, so the key suffices.
@@ -225,7 +226,7 @@ public final class MetaserverProcess implements RoleProcess {
      * Asks the others before it serves. Former metaservers that come back after a restore could elect a leader among themselves and serve the former
      * metadata, and their heartbeats would never reach a server that knows better.
      */
-    private void requireStillMember(JoinedNode node, MetaServer meta, List<HostPort> seeds) throws StartException {
+    private void requireStillMember(JoinedNode node, MetaServer meta, List<HostPort> contacts) throws StartException {
         NodeId self = node.identity().node();
         ClusterMap stored = meta.storedMap().orElse(ClusterMap.EMPTY);
         boolean isOnMap = stored.nodes().containsKey(self);
@@ -234,7 +235,7 @@ public final class MetaserverProcess implements RoleProcess {
         }
         // A server outside the system group has no map to compare, so only a refusal counts.
         long revision = isOnMap ? stored.revision() : Long.MAX_VALUE;
-        Metaservers known = new Metaservers(seeds);
+        Metaservers known = new Metaservers(contacts);
         known.follow(() -> stored);
         List<CompletableFuture<Boolean>> answers = known.all().stream()
                 .map(HostPort::toString)

@@ -38,7 +38,7 @@ public record Readmission(NodeConfig config, WallClock clock, Consumer<String> o
         if (token.isEmpty()) {
             return token;
         }
-        List<HostPort> metaservers = new StoredSeeds(config.files()).after(config.metaservers());
+        List<HostPort> metaservers = new StoredMetaservers(config.files()).after(config.metaservers());
         return token.filter(invitation -> AuthorityProbe.at(metaservers).values().stream()
                 .anyMatch(authority -> invitation.isFrom(authority) && own.isSupersededBy(authority)));
     }

@@ -17,7 +17,7 @@ final class Registration {
     static void register(SystemGroup group, Node node) throws StartException, InterruptedException {
         StartupRetry.until("can't register: no metaserver answers", () -> {
             try {
-                group.tell(new NodeCommand.RegisterNode(node));
+                group.submit(new NodeCommand.RegisterNode(node));
                 return Optional.of(true);
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.REQUEST_TOO_OLD) {

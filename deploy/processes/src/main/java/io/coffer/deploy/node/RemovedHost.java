@@ -139,7 +139,7 @@ public final class RemovedHost {
     private static boolean acknowledge(Leaver leaver, boolean keysDestroyed) throws IOException, InterruptedException {
         try (RemoteMetadataClient client = JoinedNode.client(leaver.identity, leaver.config)) {
             var _ = new SystemGroup(client, WallClock.SYSTEM, new SecureRandom())
-                    .tell(new NodeCommand.AcknowledgeRemoval(leaver.identity.node(), keysDestroyed));
+                    .submit(new NodeCommand.AcknowledgeRemoval(leaver.identity.node(), keysDestroyed));
             return true;
         } catch (MetadataUnavailableException | RefusedException e) {
             LOG.info("the cluster has not confirmed the orderly removal of {}: {}", leaver.identity, e.getMessage());

@@ -32,15 +32,15 @@ public final class RemovedNodeExit {
     }
 
     /** Tells of the removal if it is the cause of a failed start, which may hear of it before the first heartbeat does. */
-    public boolean tellIfCauseOf(Throwable failure) {
+    public boolean stopIfCauseOf(Throwable failure) {
         if (failure.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.NODE_REMOVED) {
-            tell(refused.detail());
+            stop(refused.detail());
         }
         return isTold();
     }
 
     /** Returns at once; also a start that isn't done yet ends. */
-    public void tell(String why) {
+    public void stop(String why) {
         if (told.compareAndSet(false, true)) {
             LOG.error("{}: {} is stopping", why, subject);
             // Not on the caller's thread, which the end may have to stop.

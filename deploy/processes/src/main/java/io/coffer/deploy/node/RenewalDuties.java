@@ -29,7 +29,7 @@ record RenewalDuties(JoinedNode node, Optional<LiveClusterKey> key, OfRole ofRol
 
     void start(RoleContext context, Peers peers) {
         RenewalFollower follower = new RenewalFollower(
-                new RenewalFollower.Parts(
+                new RenewalFollower.Dependencies(
                         node.certificate(),
                         node.keys(),
                         TimedCalls.of(context.metadata(), context.clock(), context.random(), CALL_TIMEOUT),

@@ -51,23 +51,28 @@ public final class GatewayEndpoints {
      * @param sftp the address at which SFTP is already served
      * @param isNodeName whether the node's certificate has a name
      */
-    record Parts(
+    record Dependencies(
             Gateway gateway,
             SmallFiles keys,
             RoleContext context,
             Optional<HostPort> sftp,
             Predicate<String> isNodeName) {}
 
-    GatewayEndpoints(S3Config config, AdminConfig adminConfig, TlsConfig tls, SwiftSettings swiftConfig, Parts parts)
+    GatewayEndpoints(
+            S3Config config,
+            AdminConfig adminConfig,
+            TlsConfig tls,
+            SwiftSettings swiftConfig,
+            Dependencies dependencies)
             throws IOException, StartException {
-        Gateway gateway = parts.gateway();
-        this.sftp = parts.sftp();
+        Gateway gateway = dependencies.gateway();
+        this.sftp = dependencies.sftp();
         List<Listener> ofS3 = ofS3(config, tls);
         List<Listener> ofSites = ofSites(config);
         List<Listener> ofSwift = ofSwift(swiftConfig, tls.enabled());
         Certificates files = new Certificates(
                 tls,
-                parts.keys(),
+                dependencies.keys(),
                 Stream.of(ofS3, ofSites, ofSwift)
                         .flatMap(List::stream)
                         .map(listener -> listener.address.host())
@@ -79,7 +84,8 @@ public final class GatewayEndpoints {
             files.warnOfMissingNames();
         }
         InstalledCertificates installed = gateway.domains().installed();
-        Predicate<String> ownNames = parts.isNodeName()
+        Predicate<String> ownNames = dependencies
+                .isNodeName()
                 .or(name -> Stream.of(
                                 "localhost",
                                 config.address().host(),
@@ -88,7 +94,7 @@ public final class GatewayEndpoints {
         AcmeWatch acme = gateway.acme().watch();
         Optional<DomainWatch> domains = Optional.of(gateway.domains());
         this.admin = Endpoints.listenAdmin(
-                parts.context(),
+                dependencies.context(),
                 adminConfig.address(),
                 tls.enabled()
                         ? Optional.of(new PresentedCertificates(
@@ -116,7 +122,7 @@ public final class GatewayEndpoints {
                         gateway.clientAuthorities()),
                 gateway.s3(),
                 config,
-                parts);
+                dependencies);
         gateway.addresses().servesS3At(s3.ports().getFirst());
         gateway.addresses().presents(s3::certificateFor);
         gateway.sharedAddresses().servesS3At(s3.ports().getFirst().address().getAddress());
@@ -130,7 +136,7 @@ public final class GatewayEndpoints {
                                 files, installed, ownNames, acme, gateway.sharedAddresses(), domains, List.of()),
                         gateway.sites(),
                         config,
-                        parts));
+                        dependencies));
         this.swift = ofSwift.isEmpty()
                 ? Optional.empty()
                 : Optional.of(listen(
@@ -146,12 +152,12 @@ public final class GatewayEndpoints {
                                 List.of()),
                         gateway.swift(),
                         config,
-                        parts));
+                        dependencies));
         swift.ifPresent(
                 server -> gateway.addresses().servesSwiftAt(server.ports().getFirst(), swiftConfig.url()));
         Stream.concat(Stream.of(admin, s3), sites.stream())
                 .forEach(server -> gateway.certificates().include(() -> certificatesOf(server, gateway.domains())));
-        parts.context().resources().<AutoCloseable>add(gateway::endWatches);
+        dependencies.context().resources().<AutoCloseable>add(gateway::endWatches);
     }
 
     /** The certificates from files that a server presents now. Installed ones, those of domains and those from ACME belong to the cluster, which lists them once. */
@@ -225,7 +231,7 @@ public final class GatewayEndpoints {
             TlsSource certificates,
             ExchangeHandler handler,
             S3Config config,
-            Parts parts)
+            Dependencies dependencies)
             throws IOException {
         HttpServer server = new HttpServer(
                 new HttpServer.Settings(
@@ -236,12 +242,12 @@ public final class GatewayEndpoints {
                         listeners.stream().anyMatch(Listener::secure) ? Optional.of(certificates) : Optional.empty(),
                         HttpLimits.DEFAULT.withMaxConnections(config.maxConnections()),
                         TrustedRanges.of("proxies", config.proxies()),
-                        parts.gateway()::isShortForDownloads),
+                        dependencies.gateway()::isShortForDownloads),
                 config.forwarded().before(handler),
-                parts.gateway().protocolErrors(),
-                parts.context().time(),
+                dependencies.gateway().protocolErrors(),
+                dependencies.context().time(),
                 EventLoops.CLIENTS);
-        return Endpoints.register(parts.context(), name, server);
+        return Endpoints.register(dependencies.context(), name, server);
     }
 
     /** Where a client on this host reaches {@code s3.address}. */

@@ -63,7 +63,7 @@ public final class GatewayRole {
      * @param home the directory for audit files and for access log lines that cannot be delivered yet
      * @param identity this node's certificate and the cluster's authority; empty in a single-node deployment
      */
-    public record Parts(
+    public record Dependencies(
             ChunkStores stores,
             Supplier<ClusterMap> pushedMap,
             String defaultPolicy,
@@ -82,14 +82,14 @@ public final class GatewayRole {
      */
     public record Health(Supplier<Optional<String>> notReady, BooleanSupplier hasMetadataCopies) {}
 
-    public GatewayRole(RoleContext context, GatewaySettings settings, Parts parts, Health health)
+    public GatewayRole(RoleContext context, GatewaySettings settings, Dependencies dependencies, Health health)
             throws StartException {
         this.context = context;
         this.settings = settings;
-        this.home = parts.home();
-        this.relay = parts.relay();
-        this.identity = parts.identity();
-        this.clusterKey = parts.clusterKey();
+        this.home = dependencies.home();
+        this.relay = dependencies.relay();
+        this.identity = dependencies.identity();
+        this.clusterKey = dependencies.clusterKey();
         this.buffers = BufferPool.ofTotalBytes(
                 BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().bufferBytes());
         InstantSource clock = context.time();
@@ -98,13 +98,13 @@ public final class GatewayRole {
         context.metrics().observe(audit);
         EncryptionRoots.warnOfReadableFiles(settings.encryption());
         this.gateway = new Gateway(
-                gatewaySettings(settings, parts.defaultPolicy()),
-                new Gateway.Parts(
+                gatewaySettings(settings, dependencies.defaultPolicy()),
+                new Gateway.Dependencies(
                         context.metadata(),
-                        parts.stores(),
-                        new MissingChunks(parts.stores()),
-                        new SecretSealer(parts.clusterKey().sealer(context.random())),
-                        parts.rootKeys(),
+                        dependencies.stores(),
+                        new MissingChunks(dependencies.stores()),
+                        new SecretSealer(dependencies.clusterKey().sealer(context.random())),
+                        dependencies.rootKeys(),
                         buffers,
                         context.metrics().requests(),
                         audit,
@@ -123,14 +123,14 @@ public final class GatewayRole {
                         health.notReady(),
                         health.hasMetadataCopies(),
                         context.metrics()::scrape,
-                        parts.pushedMap(),
-                        () -> parts.identity().get().map(NodeIdentity::authority),
-                        parts.renewals(),
+                        dependencies.pushedMap(),
+                        () -> dependencies.identity().get().map(NodeIdentity::authority),
+                        dependencies.renewals(),
                         clock,
                         ThreadLocalRandom::current,
                         context.random()));
         gateway.certificates()
-                .include(() -> parts.identity().get().stream()
+                .include(() -> dependencies.identity().get().stream()
                         .map(own -> new KnownCertificate(KnownCertificate.Kind.NODE, "node certificate", own.expires()))
                         .toList());
         gateway.acme()
@@ -178,7 +178,7 @@ public final class GatewayRole {
                 settings.admin(),
                 settings.tls(),
                 settings.swift(),
-                new GatewayEndpoints.Parts(
+                new GatewayEndpoints.Dependencies(
                         gateway,
                         keys,
                         context,

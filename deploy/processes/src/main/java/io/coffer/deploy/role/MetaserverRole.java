@@ -8,12 +8,8 @@ import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.deploy.backup.BackupProof;
 import io.coffer.deploy.backup.BackupShelf;
-import io.coffer.metaserver.backup.BackupSource;
 import io.coffer.deploy.backup.BackupWorker;
-import io.coffer.metaserver.backup.DiskBackupWorker;
-import io.coffer.metaserver.backup.FinalEntries;
 import io.coffer.deploy.backup.HostSurvey;
-import io.coffer.metaserver.backup.SeedKeeper;
 import io.coffer.deploy.config.LifecycleConfig;
 import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.gateway.feature.inspect.StoredBackups;
@@ -22,6 +18,10 @@ import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.background.Background;
 import io.coffer.metaserver.background.reclaim.BackupRetention;
+import io.coffer.metaserver.backup.BackupSource;
+import io.coffer.metaserver.backup.DiskBackupWorker;
+import io.coffer.metaserver.backup.FinalEntries;
+import io.coffer.metaserver.backup.SeedKeeper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -107,13 +107,13 @@ public final class MetaserverRole {
     public FinalEntries startDiskBackup(
             GatewayRole admin, BackupSource source, RemoteChunkStores stores, LiveClusterKey key) {
         DiskBackups values = admin.gateway().diskBackups();
-        DiskBackupWorker.Parts parts =
-                new DiskBackupWorker.Parts(source, values, admin.gateway().backups(), stores, map, context.clock());
-        DiskBackupWorker writer = context.resources().add(new DiskBackupWorker(context.scheduler(), parts));
+        DiskBackupWorker.Dependencies dependencies = new DiskBackupWorker.Dependencies(
+                source, values, admin.gateway().backups(), stores, map, context.clock());
+        DiskBackupWorker writer = context.resources().add(new DiskBackupWorker(context.scheduler(), dependencies));
         context.metrics().observe(writer);
         HostSurvey hosts = new HostSurvey(values, context.metadata().changes(), admin.gateway()::nodeSettings, key);
-        context.resources().add(context.scheduler().start(new SeedKeeper(parts, writer, hosts).job()));
-        return new FinalEntries(parts, writer);
+        context.resources().add(context.scheduler().start(new SeedKeeper(dependencies, writer, hosts).job()));
+        return new FinalEntries(dependencies, writer);
     }
 
     /** The reason why the metadata groups cannot serve now; empty if they can. It does not wait for any disk. */

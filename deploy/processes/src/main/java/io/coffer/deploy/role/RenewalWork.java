@@ -5,11 +5,11 @@ import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalDesk.Prepared;
-import io.coffer.metaserver.backup.BackupRenewal;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStoreException;
+import io.coffer.metaserver.backup.BackupRenewal;
 import java.security.SecureRandom;
 
 /** The steps of a renewal that change the metadata, which are the same in a cluster and on a single node. Each can be repeated. */

@@ -210,7 +210,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             this.gateway = new GatewayRole(
                     context,
                     config.gateway(),
-                    new GatewayRole.Parts(
+                    new GatewayRole.Dependencies(
                             stores,
                             () -> ClusterMap.EMPTY,
                             policy,

@@ -119,7 +119,8 @@ final class KeyShares {
     /** Has {@link #arrange} write a later state of the key. It gets a new generation, so no earlier share helps to open it. */
     void follow(ClusterKey next) {
         checkArgument(
-                KeyVersions.covers(next, KeyVersions.inUse(key)), "a version of the cluster key that is in use would be dropped");
+                KeyVersions.covers(next, KeyVersions.inUse(key)),
+                "a version of the cluster key that is in use would be dropped");
         if (!next.equals(key)) {
             key = next;
             holders = List.of();

@@ -13,13 +13,13 @@ import io.coffer.dataserver.DataServer;
 import io.coffer.dataserver.DataServerOptions;
 import io.coffer.dataserver.DiskConfig;
 import io.coffer.dataserver.disk.DiskRefusedException;
-import io.coffer.metaserver.backup.BackupSource;
 import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.role.KeyChecks;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.MetadataRestore;
+import io.coffer.metaserver.backup.BackupSource;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import java.io.IOException;
@@ -106,7 +106,7 @@ public final class StoreRestore {
         }
         for (StoreDirectory directory : directories) {
             if (directory.clusterOfChunks().isEmpty()) {
-                backup.tell(directory.path() + " has no disk of this store and is taken as a new, empty one."
+                backup.print(directory.path() + " has no disk of this store and is taken as a new, empty one."
                         + " If you didn't expect that, check its name and whether it is mounted.");
             }
         }
@@ -137,7 +137,7 @@ public final class StoreRestore {
                 identity = checkedIdentity(backup, states);
                 for (String file : damagedKeys(backup)) {
                     belongings.remove(file);
-                    backup.tell(
+                    backup.print(
                             file
                                     + " is left out, because it is damaged in the backup. A start makes a new one if it needs one.");
                 }
@@ -162,7 +162,7 @@ public final class StoreRestore {
                 holder.forget(StoreDirectory.META);
             }
         }
-        backup.tell("The backup that was completed at " + backup.summary().time() + " is restored in " + holder.path()
+        backup.print("The backup that was completed at " + backup.summary().time() + " is restored in " + holder.path()
                 + ": start the store.");
     }
 
@@ -198,7 +198,7 @@ public final class StoreRestore {
                 directory.write(identity);
                 chosen.add(place);
             } catch (IOException e) {
-                backup.tell(directory.path() + " gets no share of the cluster key: " + e.getMessage());
+                backup.print(directory.path() + " gets no share of the cluster key: " + e.getMessage());
             }
         }
         places.arrange(chosen, mayShare, tolerated, _ -> {});
@@ -223,9 +223,9 @@ public final class StoreRestore {
                         new SecureRandom(),
                         (chunk, what) -> {}))) {
             for (DataServer.Unavailable disk : data.unavailable()) {
-                backup.tell("The disk at " + disk.path() + " can't be looked at: " + disk.reason());
+                backup.print("The disk at " + disk.path() + " can't be looked at: " + disk.reason());
             }
-            states.survey().add(CofferServer.node(identity), data.chunkStore(), backup::tell);
+            states.survey().add(CofferServer.node(identity), data.chunkStore(), backup::print);
         } catch (DiskRefusedException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (ChunkException e) {

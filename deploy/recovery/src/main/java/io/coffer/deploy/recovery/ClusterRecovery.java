@@ -18,13 +18,13 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.JoinLine;
-import io.coffer.metaserver.backup.DiskCopy;
 import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.JoinedNode;
 import io.coffer.deploy.node.MetaserverProcess;
 import io.coffer.metaserver.MetadataRestore;
+import io.coffer.metaserver.backup.DiskCopy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -79,7 +79,7 @@ public final class ClusterRecovery {
 
     /** The person or program that runs the command. */
     public interface Operator {
-        void tell(String line);
+        void print(String line);
 
         /** Receives the command line with which the other hosts join, as soon as they can use it. */
         void invite(JoinLine line) throws IOException;
@@ -101,7 +101,7 @@ public final class ClusterRecovery {
         this.config = config;
         this.sources = sources;
         this.operator = operator;
-        this.host = new ReturningHost(config, operator::tell);
+        this.host = new ReturningHost(config, operator::print);
         this.directory = config.metaserver().node().files();
         if (!config.process().roles().contains(Node.Role.METASERVER)) {
             throw new BackupException("this host runs no metaserver: run this command on one that does");
@@ -136,7 +136,7 @@ public final class ClusterRecovery {
         host.requireStopped();
         try (FileSystem.Lock _ = directory.lock(JoinedNode.LOCK)) {
             FileSystem work = directory.subdirectory(WORK);
-            FormerMetaserver former = new FormerMetaserver(config.metaserver().node(), operator::tell);
+            FormerMetaserver former = new FormerMetaserver(config.metaserver().node(), operator::print);
             former.export((cluster, _, millis) -> BackupRepository.open(
                     new SoleWriterTarget(new DirectoryTarget(work.subdirectory(SURVIVOR)), DiskCopy.PIECE_BYTES),
                     BackupKey.NONE,
@@ -178,7 +178,7 @@ public final class ClusterRecovery {
 
     private boolean putBack() throws IOException {
         boolean isBack = directory.exists(WORK + "/" + SURVIVOR)
-                && new FormerMetaserver(config.metaserver().node(), operator::tell).putBack();
+                && new FormerMetaserver(config.metaserver().node(), operator::print).putBack();
         if (isBack) {
             host.acceptFormer();
             directory.deleteRecursively(WORK);
@@ -207,28 +207,28 @@ public final class ClusterRecovery {
                 .filter(source -> {
                     boolean own = source.backup().summary().cluster().equals(hosts.self.cluster());
                     if (!own) {
-                        operator.tell(source.label() + " is of another cluster than the disks.");
+                        operator.print(source.label() + " is of another cluster than the disks.");
                     }
                     return own;
                 })
                 .toList();
-        operator.tell("\nSources of metadata, the newest first");
+        operator.print("\nSources of metadata, the newest first");
         ordered.stream()
                 .map(source -> "  " + source.time() + "  " + source.label())
                 .distinct()
                 .limit(LISTED)
-                .forEach(operator::tell);
+                .forEach(operator::print);
         return ordered;
     }
 
     private Recovered restoreFirstIntact(List<Source> ordered, Gathering hosts) throws IOException, StartException {
         for (Source source : ordered) {
             requireKnownKey(source, hosts.seed);
-            operator.tell("\nTaking " + source.label() + ".");
+            operator.print("\nTaking " + source.label() + ".");
             try (MetadataRestore restore = MetadataRestore.begin(directory.subdirectory(MetaserverProcess.META))) {
-                RecoveredState state = new RecoveredState(source, sources, hosts, config.metaserver(), operator::tell);
+                RecoveredState state = new RecoveredState(source, sources, hosts, config.metaserver(), operator::print);
                 state.prepare(restore);
-                state.tellLosses();
+                state.printLosses();
                 operator.confirm();
                 requireNoFormerMetaserver(hosts);
                 host.refuse(hosts.seed.metaservers());
@@ -236,7 +236,8 @@ public final class ClusterRecovery {
                 host.stopAwaiting();
                 return recovered;
             } catch (DamagedException | DamagedFileException e) {
-                operator.tell("The next source is tried, because " + source.label() + " is damaged: " + e.getMessage());
+                operator.print(
+                        "The next source is tried, because " + source.label() + " is damaged: " + e.getMessage());
             } catch (RefusedException e) {
                 throw new StartException("the metadata in " + source.label() + " cannot be used: " + e.getMessage(), e);
             }

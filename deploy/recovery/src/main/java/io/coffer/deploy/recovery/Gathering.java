@@ -85,8 +85,8 @@ final class Gathering implements AutoCloseable {
                 self,
                 metaserver.rpc().address(),
                 List.of(new JoinService(admission, Ticker.SYSTEM)),
-                operator::tell);
-        this.wait = new HostWait(seed, dataservers, admission, this::runningMetaservers, operator::tell);
+                operator::print);
+        this.wait = new HostWait(seed, dataservers, admission, this::runningMetaservers, operator::print);
         waiting.set(wait);
     }
 
@@ -123,12 +123,12 @@ final class Gathering implements AutoCloseable {
 
     void warnOfAbsentHosts() {
         if (wait.missingDisks() >= seed.copies()) {
-            operator.tell("WARNING: " + wait.missingDisks()
+            operator.print("WARNING: " + wait.missingDisks()
                     + " disks are missing, and may have a newer backup than those that are here.");
         }
         int returned = admission.admitted(Node.Role.METASERVER).size() + 1;
         if (2 * returned < seed.metaservers().size() && wait.missingDisks() > 0) {
-            operator.tell(
+            operator.print(
                     "WARNING: Most former metaservers may be on the absent hosts. Keep clients away from each of those until the line has run there.");
         }
     }

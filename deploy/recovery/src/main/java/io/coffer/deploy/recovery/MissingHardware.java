@@ -66,8 +66,8 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
     int dismiss(RestoredMetadata states, boolean isWhole) throws RefusedException {
         Set<NodeId> replaced = replaced();
         for (NodeId node : replaced) {
-            states.tell(new NodeCommand.SetNodeState(node, Node.State.LOST));
-            states.tell(new NodeCommand.SetDeparture(List.of(node), Node.Departure.LEAVING));
+            states.apply(new NodeCommand.SetNodeState(node, Node.State.LOST));
+            states.apply(new NodeCommand.SetDeparture(List.of(node), Node.Departure.LEAVING));
         }
         Set<NodeId> here = present.keySet().stream().map(Node::id).collect(Collectors.toSet());
         for (Node node : before.nodes().values()) {
@@ -75,7 +75,7 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
                     && node.state() == Node.State.UP
                     && !here.contains(node.id())
                     && !replaced.contains(node.id())) {
-                states.tell(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
+                states.apply(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
             }
         }
         Set<DiskId> found = found();
@@ -85,7 +85,7 @@ record MissingHardware(ClusterMap before, Map<Node, List<DiskStatus>> present, M
                 continue;
             }
             if (isWhole && (replaced.contains(disk.node()) || admitted.containsValue(disk.node()))) {
-                states.tell(new NodeCommand.RegisterDisk(
+                states.apply(new NodeCommand.RegisterDisk(
                         new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes()),
                         0));
             } else {

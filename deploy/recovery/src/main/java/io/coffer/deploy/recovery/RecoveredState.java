@@ -133,7 +133,7 @@ final class RecoveredState {
 
     private void keepLine(RestoredMetadata states, long nowMillis) throws RefusedException {
         Invitation token = hosts.line.token();
-        states.tell(new ClusterCommand.CreateToken(
+        states.apply(new ClusterCommand.CreateToken(
                 token.id(),
                 Node.Role.METASERVER,
                 ByteBuffer.wrap(token.secretHash()),
@@ -194,7 +194,7 @@ final class RecoveredState {
     }
 
     /** Prints the losses that the comparison with the disks cannot list. */
-    void tellLosses() {
+    void printLosses() {
         checkState(stage == Stage.PREPARED, "the losses are known only once the state is prepared");
         out.accept("Every change after " + source.time() + " will be lost.");
         if (source.log().leavesStopsOut()) {

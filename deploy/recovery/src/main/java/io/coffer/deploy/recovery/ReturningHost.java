@@ -26,7 +26,6 @@ import io.coffer.dataserver.disk.BackupFiles;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.format.DiskIdentity;
-import io.coffer.metaserver.backup.DiskCopy;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.Listen;
 import io.coffer.deploy.config.RootCredentials;
@@ -34,8 +33,9 @@ import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.node.CombinedProcess;
 import io.coffer.deploy.node.JoinedNode;
 import io.coffer.deploy.node.Readmission;
-import io.coffer.deploy.node.StoredSeeds;
+import io.coffer.deploy.node.StoredMetaservers;
 import io.coffer.deploy.role.DirectoryProbe;
+import io.coffer.metaserver.backup.DiskCopy;
 import java.io.File;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -232,7 +232,7 @@ public final class ReturningHost {
 
     private void changeRefused(UnaryOperator<Set<NodeId>> change) throws IOException {
         for (Node.Role role : config.process().roles()) {
-            StoredSeeds stored = new StoredSeeds(config.node(role).files());
+            StoredMetaservers stored = new StoredMetaservers(config.node(role).files());
             stored.refuse(change.apply(stored.refused()));
         }
     }
@@ -320,7 +320,7 @@ public final class ReturningHost {
     /** Stores the addresses of the new metaservers for every role, because the configuration may name only lost ones. */
     void remember(List<HostPort> metaservers) throws IOException {
         for (Node.Role role : config.process().roles()) {
-            new StoredSeeds(config.node(role).files()).store(metaservers);
+            new StoredMetaservers(config.node(role).files()).store(metaservers);
         }
     }
 }

@@ -12,7 +12,7 @@ import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.node.ClusterRestore;
-import io.coffer.deploy.node.StoredSeeds;
+import io.coffer.deploy.node.StoredMetaservers;
 import io.coffer.metaserver.join.FirstMetaserver;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -61,7 +61,7 @@ public final class ServingCheck {
             Optional<NodeIdentity> identity =
                     NodeIdentity.load(config.node(role).keys());
             if (identity.isPresent()) {
-                List<HostPort> known = new StoredSeeds(config.node(role).files()).after(List.of());
+                List<HostPort> known = new StoredMetaservers(config.node(role).files()).after(List.of());
                 int running = ClusterRestore.answering(identity.get(), known).size();
                 if (isMajority(running, known.size())) {
                     throw refusal(running, known.size());

@@ -11,7 +11,8 @@ public final class MinioCalls {
     @SuppressWarnings("NullAway") // No call is run, so the table needs no services.
     public static List<String> changing() {
         ServerInfo info = new ServerInfo(null, null, null, "", InstantSource.system());
-        return Routes.all(new MinioAdmin.Parts(null, null, null, null, info, null, null, null, null, null)).stream()
+        return Routes.all(new MinioAdmin.Dependencies(null, null, null, null, info, null, null, null, null, null))
+                .stream()
                 .filter(MinioRoute::changes)
                 .map(route -> route.method() + " " + route.path())
                 .toList();

@@ -138,12 +138,12 @@ public final class BucketFinisher implements Step {
 
     private void create(Bucket bucket) throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (Partition partition : bucket.partitions()) {
-            calls.tell(
+            calls.submit(
                     partition.group(),
                     new OpenPartition(bucket.id(), partition, bucket.settings().partition()));
         }
         noteApplied(calls, bucket);
-        calls.tell(GroupId.SYSTEM, new ActivateBucket(bucket.id()));
+        calls.submit(GroupId.SYSTEM, new ActivateBucket(bucket.id()));
         LOG.info("finished the creation of bucket {}", bucket.qualifiedName());
     }
 
@@ -153,9 +153,9 @@ public final class BucketFinisher implements Step {
             if (bucket.settings().hasChangeLog()) {
                 BucketDocumentReply document = calls.ask(
                         GroupId.SYSTEM, new BucketQuery.GetBucketDocument(bucket.id(), DocumentKind.SUBSCRIPTIONS));
-                calls.tell(partition.group(), ChangeCommand.SetSubscriptions.of(bucket, partition, document));
+                calls.submit(partition.group(), ChangeCommand.SetSubscriptions.of(bucket, partition, document));
             }
-            calls.tell(
+            calls.submit(
                     partition.group(),
                     new ApplySettings(
                             bucket.id(), partition.id(), bucket.settings().partition()));
@@ -167,7 +167,7 @@ public final class BucketFinisher implements Step {
     private static void noteApplied(Calls calls, Bucket bucket)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (bucket.settings().isPending()) {
-            calls.tell(
+            calls.submit(
                     GroupId.SYSTEM,
                     new NoteSettingsApplied(
                             bucket.id(), bucket.settings().partition().revision()));
@@ -177,7 +177,8 @@ public final class BucketFinisher implements Step {
     private void delete(Bucket bucket) throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (Partition partition : bucket.partitions()) {
             try {
-                calls.tell(partition.group(), new ClosePartition(bucket.id(), partition.id(), bucket.deletionFence()));
+                calls.submit(
+                        partition.group(), new ClosePartition(bucket.id(), partition.id(), bucket.deletionFence()));
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.BUCKET_NOT_EMPTY) {
                     throw e;
@@ -186,7 +187,7 @@ public final class BucketFinisher implements Step {
                 return;
             }
         }
-        calls.tell(GroupId.SYSTEM, new FinishBucketDeletion(bucket.id(), bucket.deletionFence()));
+        calls.submit(GroupId.SYSTEM, new FinishBucketDeletion(bucket.id(), bucket.deletionFence()));
         LOG.info("finished the deletion of bucket {}", bucket.qualifiedName());
     }
 
@@ -194,11 +195,12 @@ public final class BucketFinisher implements Step {
     private void takeBack(Bucket seen) throws MetadataUnavailableException, RefusedException, InterruptedException {
         Bucket bucket = seen.deletionFence() == 0
                 ? seen
-                : calls.tell(GroupId.SYSTEM, new FenceDeletions(seen.id())).bucket();
+                : calls.submit(GroupId.SYSTEM, new FenceDeletions(seen.id())).bucket();
         for (Partition partition : bucket.partitions()) {
-            calls.tell(partition.group(), new ReopenPartition(bucket.id(), partition.id(), 0, bucket.deletionFence()));
+            calls.submit(
+                    partition.group(), new ReopenPartition(bucket.id(), partition.id(), 0, bucket.deletionFence()));
         }
-        calls.tell(GroupId.SYSTEM, new CancelBucketDeletion(bucket.id()));
+        calls.submit(GroupId.SYSTEM, new CancelBucketDeletion(bucket.id()));
         LOG.info("cancelled the deletion of bucket {}, which is not empty", bucket.qualifiedName());
     }
 }

@@ -131,7 +131,7 @@ public final class BucketPurger implements Step {
         }
         if (clock.millis() - current.notedMillis >= BucketJobLimits.PURGE_NOTED_EVERY.toMillis()) {
             current.notedMillis = clock.millis();
-            calls.tell(GroupId.SYSTEM, current.note(false));
+            calls.submit(GroupId.SYSTEM, current.note(false));
             LOG.info("emptying bucket {}: {}", current.bucket.qualifiedName(), told(current));
         }
     }
@@ -139,7 +139,7 @@ public final class BucketPurger implements Step {
     private PurgedReply purge(Work current, Partition partition)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         try {
-            return calls.tell(
+            return calls.submit(
                     partition.group(),
                     new PurgePartition(
                             current.bucket.id(),
@@ -161,16 +161,16 @@ public final class BucketPurger implements Step {
         if (current.kept == 0) {
             // They are closed; this says that nothing is in them.
             for (Partition partition : current.bucket.partitions()) {
-                calls.tell(partition.group(), new ClosePartition(bucket, partition.id()));
+                calls.submit(partition.group(), new ClosePartition(bucket, partition.id()));
             }
-            calls.tell(GroupId.SYSTEM, new FinishBucketDeletion(bucket));
+            calls.submit(GroupId.SYSTEM, new FinishBucketDeletion(bucket));
             LOG.info("deleted bucket {} and all its contents: {}", current.bucket.qualifiedName(), told(current));
             return;
         }
         for (Partition partition : current.bucket.partitions()) {
-            calls.tell(partition.group(), new ReopenPartition(bucket, partition.id(), current.begunMillis));
+            calls.submit(partition.group(), new ReopenPartition(bucket, partition.id(), current.begunMillis));
         }
-        calls.tell(GroupId.SYSTEM, current.note(true));
+        calls.submit(GroupId.SYSTEM, current.note(true));
         LOG.warn(
                 "bucket {} was not deleted, because it has locked versions: {}",
                 current.bucket.qualifiedName(),

@@ -44,7 +44,7 @@ public final class WindowKeeper implements Step {
             // A bucket that fails holds up no other.
             start = bucket.id().value() + 1;
             if (window.state().isDue(lockMillis)) {
-                bucket = calls.tell(GroupId.SYSTEM, new WindowCommand.AdvanceWindow(bucket.id()))
+                bucket = calls.submit(GroupId.SYSTEM, new WindowCommand.AdvanceWindow(bucket.id()))
                         .bucket();
             }
             if (bucket.settings().isPending()) {

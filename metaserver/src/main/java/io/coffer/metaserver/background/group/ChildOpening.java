@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One attempt to open the child of a paused group on its members. */
-record ChildOpening(GroupSplit.Parts parts, GroupSpec child) {
+record ChildOpening(GroupSplit.Dependencies dependencies, GroupSpec child) {
     private static final Logger LOG = LoggerFactory.getLogger(ChildOpening.class);
 
     /** The longest wait for the other members once a majority has the child. A member that misses the fork needs a whole copy later. */
@@ -28,8 +28,8 @@ record ChildOpening(GroupSplit.Parts parts, GroupSpec child) {
 
     /** Returns once the child has a leader, which proves that a majority of its members has its state. */
     void run(MemberStatus parent) throws MetadataUnavailableException, RefusedException, InterruptedException {
-        ClusterMap map = parts.calls().map();
-        CompletionService<Optional<GroupHost>> answers = new ExecutorCompletionService<>(parts.threads());
+        ClusterMap map = dependencies.calls().map();
+        CompletionService<Optional<GroupHost>> answers = new ExecutorCompletionService<>(dependencies.threads());
         List<Node> asked = parent.nodes().stream()
                 .filter(node -> !parent.lagging().contains(node))
                 .map(map.nodes()::get)
@@ -55,7 +55,8 @@ record ChildOpening(GroupSplit.Parts parts, GroupSpec child) {
                     "only " + opened.size() + " of " + child.peers().size() + " members have opened the new group",
                     null);
         }
-        (opened.contains(parts.here()) ? parts.here() : opened.getFirst()).openFork(parent.group(), child, true);
+        (opened.contains(dependencies.here()) ? dependencies.here() : opened.getFirst())
+                .openFork(parent.group(), child, true);
     }
 
     private boolean isMajority(List<GroupHost> opened) {
@@ -63,7 +64,7 @@ record ChildOpening(GroupSplit.Parts parts, GroupSpec child) {
     }
 
     private Optional<GroupHost> open(Node node, GroupId parent) throws InterruptedException {
-        GroupHost host = parts.hosts().of(node);
+        GroupHost host = dependencies.hosts().of(node);
         try {
             host.openFork(parent, child, false);
             return Optional.of(host);

@@ -214,7 +214,7 @@ public final class GroupMembership implements Step {
             throws MetadataUnavailableException, InterruptedException {
         MetadataGroup before = map.groups().get(intent.id());
         try {
-            calls.tell(GroupId.SYSTEM, new SetGroup(intent, before == null ? List.of() : before.members()));
+            calls.submit(GroupId.SYSTEM, new SetGroup(intent, before == null ? List.of() : before.members()));
         } catch (RefusedException e) {
             LOG.debug("metadata group {} is planned again: {}", intent.id().value(), e.getMessage());
         }
@@ -274,7 +274,7 @@ public final class GroupMembership implements Step {
             Optional<GroupLoad> load =
                     look.leader(group.id()).flatMap(leader -> loads.observe(group.load(), leader, calls.now()));
             if (load.isPresent()) {
-                calls.tell(GroupId.SYSTEM, new SetGroupLoad(group.id(), load.get()));
+                calls.submit(GroupId.SYSTEM, new SetGroupLoad(group.id(), load.get()));
             }
         }
     }
@@ -296,7 +296,7 @@ public final class GroupMembership implements Step {
             current.put(group.id(), now);
             boolean lasts = group.behind().containsAll(now) || now.equals(before.get(group.id()));
             if (lasts && !now.equals(Set.copyOf(group.behind()))) {
-                calls.tell(GroupId.SYSTEM, new SetGroupBehind(group.id(), List.copyOf(now)));
+                calls.submit(GroupId.SYSTEM, new SetGroupBehind(group.id(), List.copyOf(now)));
             }
         }
     }

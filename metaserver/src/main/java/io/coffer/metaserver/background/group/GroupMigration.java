@@ -32,12 +32,12 @@ public final class GroupMigration {
         List<GroupId> unavailable = new ArrayList<>();
         for (GroupId group : bucketGroups) {
             try {
-                calls.tell(group, new RaiseGroupVersion(KnownVersions.SERVED));
+                calls.submit(group, new RaiseGroupVersion(KnownVersions.SERVED));
             } catch (MetadataUnavailableException e) {
                 unavailable.add(group);
             }
         }
-        calls.tell(GroupId.SYSTEM, new RaiseClusterVersion(KnownVersions.SERVED));
+        calls.submit(GroupId.SYSTEM, new RaiseClusterVersion(KnownVersions.SERVED));
         return unavailable;
     }
 
@@ -45,7 +45,7 @@ public final class GroupMigration {
     public static void runOnSingleNode(Calls calls, Collection<GroupId> bucketGroups)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (GroupId group : bucketGroups) {
-            calls.tell(group, new RaiseGroupVersion(KnownVersions.SERVED));
+            calls.submit(group, new RaiseGroupVersion(KnownVersions.SERVED));
         }
         run(calls, List.of());
     }

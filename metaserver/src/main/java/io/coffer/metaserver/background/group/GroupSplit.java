@@ -69,7 +69,7 @@ public final class GroupSplit {
     private static final int COUNTED_PER_STEP = 1000;
     private static final int DROPPED_PER_STEP = 250;
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Calls calls;
     private final GroupId group;
     private long lookNanos;
@@ -95,7 +95,7 @@ public final class GroupSplit {
      * @param here this server
      * @param threads open the members of a child side by side
      */
-    public record Parts(
+    public record Dependencies(
             Calls calls,
             GroupHost here,
             GroupHost.All hosts,
@@ -104,9 +104,9 @@ public final class GroupSplit {
             SplitLimits limits,
             SplitCounts counts) {}
 
-    GroupSplit(Parts parts, GroupId group) {
-        this.parts = parts;
-        this.calls = parts.calls();
+    GroupSplit(Dependencies dependencies, GroupId group) {
+        this.dependencies = dependencies;
+        this.calls = dependencies.calls();
         this.group = group;
         lookNanos = now();
         forkNanos = lookNanos;
@@ -131,7 +131,7 @@ public final class GroupSplit {
         }
         Cut cut = state.cut();
         if (cut != null && !cut.isCounted()) {
-            if (calls.tell(group, new SplitCommand.CountCut(COUNTED_PER_STEP)).cut() == null) {
+            if (calls.submit(group, new SplitCommand.CountCut(COUNTED_PER_STEP)).cut() == null) {
                 lookNanos = now() + AFTER_FAILURE.toNanos();
             }
             return true;
@@ -159,12 +159,13 @@ public final class GroupSplit {
                 + BETWEEN_LOOKS
                         .plus(LOOK_PAUSE_PER_PARTITION.multipliedBy(partitions.size()))
                         .toNanos();
-        SplitPlan plan = new SplitPlan(parts.limits(), partitions);
+        SplitPlan plan = new SplitPlan(dependencies.limits(), partitions);
         busySinceNanos = plan.isBusy() ? OptionalLong.of(busySinceNanos.orElse(now())) : OptionalLong.empty();
         Optional<SplitPlan.Choice> choice = plan.isLarge(status().bytes(), history) ? plan.bySize() : Optional.empty();
         OutgrownGroups.Limit limit = choice.isPresent() ? OutgrownGroups.Limit.SIZE : OutgrownGroups.Limit.LOAD;
         boolean newlyBusy = busySinceNanos.isPresent()
-                && now() - busySinceNanos.getAsLong() < parts.limits().busyFor().toNanos();
+                && now() - busySinceNanos.getAsLong()
+                        < dependencies.limits().busyFor().toNanos();
         if (choice.isEmpty() && plan.isBusy() && !newlyBusy && plan.hasRoomForLoad(calls.map())) {
             choice = plan.byLoad();
         }
@@ -183,7 +184,7 @@ public final class GroupSplit {
         }
         restsAt = inOrder && !plan.isBusy() ? applied : -1;
         if (choice.orElse(null) instanceof SplitPlan.Halve(PartitionsPage.Load load)) {
-            calls.tell(
+            calls.submit(
                     group,
                     new SplitCommand.BeginCut(
                             new PartitionRef(
@@ -235,7 +236,7 @@ public final class GroupSplit {
         if (mayCut(cut.bucket(), needsConsent)) {
             fork(ids -> ids.cutting(cut.bucket(), cut.key()));
         } else {
-            calls.tell(group, new SplitCommand.CancelCut());
+            calls.submit(group, new SplitCommand.CancelCut());
         }
     }
 
@@ -251,9 +252,9 @@ public final class GroupSplit {
             return false;
         }
         forkNanos = now() + AFTER_FAILURE.toNanos();
-        Fork fork = division.apply(calls.tell(GroupId.SYSTEM, new LayoutCommand.BeginSplit(group)));
+        Fork fork = division.apply(calls.submit(GroupId.SYSTEM, new LayoutCommand.BeginSplit(group)));
         long began = now();
-        Fork pending = calls.tell(group, new SplitCommand.ForkGroup(fork)).fork();
+        Fork pending = calls.submit(group, new SplitCommand.ForkGroup(fork)).fork();
         if (pending != null) {
             pausedFor = pending.child();
             pausedNanos = began;
@@ -271,13 +272,13 @@ public final class GroupSplit {
         while (outcome == SplitStatus.OPEN) {
             outcome = decide(fork);
         }
-        calls.tell(group, new SplitCommand.EndFork(fork.child(), outcome == SplitStatus.FINISHED));
+        calls.submit(group, new SplitCommand.EndFork(fork.child(), outcome == SplitStatus.FINISHED));
         busySinceNanos = OptionalLong.empty();
         if (outcome == SplitStatus.FINISHED) {
             undoneInARow = 0;
             forkNanos = now();
             lookNanos = now();
-            parts.counts().finished(Duration.ofNanos(now() - pausedNanos));
+            dependencies.counts().finished(Duration.ofNanos(now() - pausedNanos));
             LOG.info(
                     "metadata group {} has forked group {} in {} ms",
                     group.value(),
@@ -285,25 +286,25 @@ public final class GroupSplit {
                     TimeUnit.NANOSECONDS.toMillis(now() - pausedNanos));
         } else {
             forkNanos = now() + (AFTER_FAILURE.toNanos() << Math.min(undoneInARow++, MAX_DOUBLINGS));
-            parts.counts().undone();
+            dependencies.counts().undone();
         }
     }
 
     private SplitStatus decide(Fork fork) throws MetadataUnavailableException, RefusedException, InterruptedException {
         MemberStatus status = status();
         try {
-            new ChildOpening(parts, new GroupSpec(fork.child(), status.members())).run(status);
+            new ChildOpening(dependencies, new GroupSpec(fork.child(), status.members())).run(status);
             List<NodeId> leaderFirst = status.nodes().stream()
                     .sorted(Comparator.comparing(node -> !status.leader().equals(Optional.of(node))))
                     .toList();
-            return calls.tell(GroupId.SYSTEM, new LayoutCommand.FinishSplit(fork, leaderFirst));
+            return calls.submit(GroupId.SYSTEM, new LayoutCommand.FinishSplit(fork, leaderFirst));
         } catch (MetadataUnavailableException | RefusedException e) {
             if (now() - pausedNanos < PATIENCE.toNanos()) {
                 Thread.sleep(BETWEEN_ATTEMPTS);
                 return SplitStatus.OPEN;
             }
             // Another leader may have finished it meanwhile.
-            SplitStatus outcome = calls.tell(GroupId.SYSTEM, new LayoutCommand.CancelSplit(fork.child()));
+            SplitStatus outcome = calls.submit(GroupId.SYSTEM, new LayoutCommand.CancelSplit(fork.child()));
             if (outcome == SplitStatus.CANCELLED) {
                 LOG.warn("the split of metadata group {} is rolled back: {}", group.value(), e.getMessage());
             }
@@ -314,8 +315,8 @@ public final class GroupSplit {
     /** Forgets the extents that the other side references at once, because a backup would keep them in the queue for days. */
     private void drop() throws MetadataUnavailableException, RefusedException, InterruptedException {
         long from = calls.ask(group, ReclaimQuery.MeasureQueue.CLOCK).nowMillis();
-        calls.tell(group, new SplitCommand.DropLeftovers(DROPPED_PER_STEP));
-        calls.tell(group, new ReclaimCommand.ReleaseParts(ReclaimLimits.RELEASED_PER_STEP));
+        calls.submit(group, new SplitCommand.DropLeftovers(DROPPED_PER_STEP));
+        calls.submit(group, new ReclaimCommand.ReleaseParts(ReclaimLimits.RELEASED_PER_STEP));
         List<ExtentId> queued = calls
                 .ask(group, new ReclaimQuery.DueExtents(from, Long.MAX_VALUE, StateLimits.MAX_EXTENTS))
                 .extents()
@@ -324,12 +325,13 @@ public final class GroupSplit {
                 .toList();
         Set<ExtentId> shared = SharedExtents.neededElsewhere(calls, group, queued, SharedExtents.NOTHING_KEPT);
         if (!shared.isEmpty()) {
-            calls.tell(group, new ReclaimCommand.ForgetExtents(List.copyOf(shared)));
+            calls.submit(group, new ReclaimCommand.ForgetExtents(List.copyOf(shared)));
         }
     }
 
     private MemberStatus status() throws MetadataUnavailableException, InterruptedException {
-        return parts.here()
+        return dependencies
+                .here()
                 .status(group)
                 .filter(MemberStatus::leads)
                 .orElseThrow(() ->
@@ -337,6 +339,6 @@ public final class GroupSplit {
     }
 
     private long now() {
-        return parts.ticker().nanos();
+        return dependencies.ticker().nanos();
     }
 }

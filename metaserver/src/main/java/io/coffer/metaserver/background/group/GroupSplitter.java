@@ -28,16 +28,16 @@ public final class GroupSplitter implements Step {
     /** The longest wait for a step to end before the other groups are looked at again. */
     private static final Duration STEP_WAIT = Duration.ofMillis(100);
 
-    private final GroupSplit.Parts parts;
+    private final GroupSplit.Dependencies dependencies;
     private final Groups groups;
     private final Map<GroupId, GroupSplit> splits = new HashMap<>();
     private final IdentityHashMap<Future<Boolean>, GroupId> running = new IdentityHashMap<>();
     private final CompletionService<Boolean> steps;
 
-    public GroupSplitter(GroupSplit.Parts parts, Groups groups) {
-        this.parts = parts;
+    public GroupSplitter(GroupSplit.Dependencies dependencies, Groups groups) {
+        this.dependencies = dependencies;
         this.groups = groups;
-        this.steps = new ExecutorCompletionService<>(parts.threads());
+        this.steps = new ExecutorCompletionService<>(dependencies.threads());
     }
 
     /** Whether no group has anything to do until it changes. */
@@ -51,7 +51,7 @@ public final class GroupSplitter implements Step {
         splits.keySet().retainAll(Set.copyOf(led));
         Set<GroupId> busy = new HashSet<>(running.values());
         for (GroupId group : led) {
-            GroupSplit split = splits.computeIfAbsent(group, _ -> new GroupSplit(parts, group));
+            GroupSplit split = splits.computeIfAbsent(group, _ -> new GroupSplit(dependencies, group));
             long applied = groups.applied(group);
             if (!busy.contains(group) && !split.rests(applied)) {
                 running.put(steps.submit(() -> split.step(applied)), group);

@@ -37,7 +37,7 @@ public final class GroupVersions implements Step {
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterIdReply known = calls.ask(GroupId.SYSTEM, new GetClusterId());
         if (known.cluster() == null && known.version() < versions.newest()) {
-            calls.tell(GroupId.SYSTEM, new RaiseClusterVersion(versions.newest()));
+            calls.submit(GroupId.SYSTEM, new RaiseClusterVersion(versions.newest()));
         }
     }
 
@@ -51,7 +51,7 @@ public final class GroupVersions implements Step {
         int version = calls.ask(GroupId.SYSTEM, new GetClusterId()).version();
         for (GroupId group : led) {
             if (told.getOrDefault(group, KnownVersions.FIRST) < version) {
-                calls.tell(group, new RaiseGroupVersion(version));
+                calls.submit(group, new RaiseGroupVersion(version));
                 told.put(group, version);
                 LOG.debug("metadata group {} is at cluster version {}", group.value(), version);
             }

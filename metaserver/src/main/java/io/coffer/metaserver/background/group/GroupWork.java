@@ -113,7 +113,7 @@ final class GroupWork {
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         NodeId founder = group.members().getFirst();
         if (leader.isPresent()) {
-            calls.tell(GroupId.SYSTEM, new SetGroup(new MetadataGroup(group.id(), group.members()), group.members()));
+            calls.submit(GroupId.SYSTEM, new SetGroup(new MetadataGroup(group.id(), group.members()), group.members()));
             return true;
         }
         if (!look.isThere(founder)) {
@@ -141,7 +141,7 @@ final class GroupWork {
 
     private boolean endMove(MetadataGroup group, MetadataGroup result)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        calls.tell(GroupId.SYSTEM, new SetGroup(result, group.members()));
+        calls.submit(GroupId.SYSTEM, new SetGroup(result, group.members()));
         LOG.info(
                 "metadata group {} has finished its move, and has the members {}",
                 group.id().value(),

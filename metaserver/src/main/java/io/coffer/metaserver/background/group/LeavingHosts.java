@@ -35,7 +35,7 @@ final class LeavingHosts {
         DiskBackupState backup =
                 destroysKeys ? DiskBackupState.in(calls.systemGroup()).read().value() : DiskBackupState.NONE;
         for (Node node : withoutBackup(look.map(), backup, unused)) {
-            calls.tell(GroupId.SYSTEM, new NodeCommand.RemoveNode(node.id(), destroysKeys));
+            calls.submit(GroupId.SYSTEM, new NodeCommand.RemoveNode(node.id(), destroysKeys));
             LOG.info("{} has left the cluster with its host", node.label());
         }
     }

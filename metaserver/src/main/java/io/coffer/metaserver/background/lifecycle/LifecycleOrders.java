@@ -80,7 +80,7 @@ record LifecycleOrders(
             return;
         }
         try {
-            calls.tell(
+            calls.submit(
                     GroupId.SYSTEM,
                     new SetBucketDocument(
                             bucket.id(),

@@ -266,7 +266,7 @@ final class LifecycleScan {
                 .filter(one -> (one.kind() == LifecycleRemoval.Kind.ANNOUNCED) == announced)
                 .limit(LifecycleLimits.REMOVED_PER_STEP)
                 .toList();
-        List<DeleteReply> replies = calls.tell(
+        List<DeleteReply> replies = calls.submit(
                         partition.group(),
                         new DeleteObjects(
                                 announced ? ref.signedBy(BucketActivity.ROLLBACK) : ref,
@@ -289,7 +289,7 @@ final class LifecycleScan {
         List<ClassChange> some = transitions.stream()
                 .limit(Math.min(LifecycleLimits.REMOVED_PER_STEP, TierCommand.MAX_KEYS))
                 .toList();
-        tally.transitioned(calls.tell(partition.group(), new TierCommand.SetClasses(ref, some))
+        tally.transitioned(calls.submit(partition.group(), new TierCommand.SetClasses(ref, some))
                 .count());
         some.forEach(_ -> transitions.remove());
     }
@@ -300,7 +300,7 @@ final class LifecycleScan {
                 aborts.stream().limit(LifecycleLimits.ABORTED_PER_STEP).toList());
         for (Upload upload : some) {
             try {
-                calls.tell(partition.group(), new AbortUpload(ref, upload.key(), upload.id()));
+                calls.submit(partition.group(), new AbortUpload(ref, upload.key(), upload.id()));
                 tally.aborted();
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.NO_SUCH_UPLOAD) {

@@ -102,7 +102,7 @@ public final class DiskReporter implements Step {
             long since = unnamedSinceNanos.computeIfAbsent(known.id(), disk -> now);
             if (now - since >= NodeLimits.DISK_GONE_AFTER.toNanos()) {
                 LOG.warn("disk {}, last at {}, is not there any more", known.id(), known.path());
-                calls.tell(
+                calls.submit(
                         GroupId.SYSTEM,
                         new ReportDisk(known.id(), Disk.State.FAILED, known.totalBytes(), known.freeBytes(), 0));
             }
@@ -132,7 +132,7 @@ public final class DiskReporter implements Step {
                     status.state(),
                     status.reason().isEmpty() ? "" : ": " + status.reason());
         }
-        calls.tell(
+        calls.submit(
                 GroupId.SYSTEM,
                 new ReportDisk(
                         status.disk(), status.state(), status.totalBytes(), status.freeBytes(), status.sequence()));

@@ -55,7 +55,7 @@ public final class MaintenanceWatch {
             return;
         }
         try {
-            calls.tell(GroupId.SYSTEM, SetNodeMaintenance.of(map, over.get().id(), 0));
+            calls.submit(GroupId.SYSTEM, SetNodeMaintenance.of(map, over.get().id(), 0));
             LOG.info("the maintenance of {} has ended", over.get().label());
         } catch (RefusedException e) {
             // An operator may have extended it. The next map decides.

@@ -128,6 +128,6 @@ public final class NodeWatch implements Step {
         } else {
             LOG.warn("{} {} is {}: no heartbeat", what, node.label(), state);
         }
-        calls.tell(GroupId.SYSTEM, new SetNodeState(node.id(), state));
+        calls.submit(GroupId.SYSTEM, new SetNodeState(node.id(), state));
     }
 }

@@ -148,7 +148,7 @@ final class SlowDisks {
     private void mark(Disk disk, boolean slow, long now)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         Track track = track(disk);
-        calls.tell(GroupId.SYSTEM, new NodeCommand.SetDiskSlow(disk.id(), slow));
+        calls.submit(GroupId.SYSTEM, new NodeCommand.SetDiskSlow(disk.id(), slow));
         track.contradictedNanos = 0;
         if (slow) {
             boolean relapsed = track.recoveredNanos != null && now - track.recoveredNanos < RELAPSE_NANOS;

@@ -25,7 +25,7 @@ public final class PartReleaser implements Step {
         Progress progress = Progress.DONE;
         for (GroupId group : groups.local()) {
             if (groups.leads(group)
-                    && calls.tell(group, new ReleaseParts(ReclaimLimits.RELEASED_PER_STEP))
+                    && calls.submit(group, new ReleaseParts(ReclaimLimits.RELEASED_PER_STEP))
                             .more()) {
                 progress = Progress.MORE;
             }

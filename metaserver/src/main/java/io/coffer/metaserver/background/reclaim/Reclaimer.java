@@ -146,7 +146,7 @@ public final class Reclaimer implements Step, Measured {
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         Set<ExtentId> shared = SharedExtents.neededElsewhere(
                 calls, group, due.stream().map(ExtentSlice::extent).toList(), kept);
-        tell(group, List.copyOf(shared), ReclaimCommand.ForgetExtents::new);
+        submit(group, List.copyOf(shared), ReclaimCommand.ForgetExtents::new);
         delete(
                 group,
                 due.stream().filter(slice -> !shared.contains(slice.extent())).toList(),
@@ -182,18 +182,18 @@ public final class Reclaimer implements Step, Measured {
                 waiting.add(slice.extent());
             }
         }
-        tell(group, forgotten, ReclaimCommand.ForgetExtents::new);
+        submit(group, forgotten, ReclaimCommand.ForgetExtents::new);
         if (queued) {
-            tell(group, waiting, ReclaimCommand.PostponeExtents::new);
+            submit(group, waiting, ReclaimCommand.PostponeExtents::new);
         }
         return forgotten.size();
     }
 
     /** Sends short commands, because requests wait while one is applied. */
-    private void tell(GroupId group, List<ExtentId> extents, Function<List<ExtentId>, ReclaimCommand<?>> command)
+    private void submit(GroupId group, List<ExtentId> extents, Function<List<ExtentId>, ReclaimCommand<?>> command)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (int from = 0; from < extents.size(); from += ReclaimLimits.RECLAIMED_PER_STEP) {
-            calls.tell(
+            calls.submit(
                     group,
                     command.apply(
                             extents.subList(from, Math.min(extents.size(), from + ReclaimLimits.RECLAIMED_PER_STEP))));

@@ -43,7 +43,7 @@ public final class Calls {
         return await(client.query(group, query));
     }
 
-    public <R extends Reply> R tell(GroupId group, Command<R> command)
+    public <R extends Reply> R submit(GroupId group, Command<R> command)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         return await(client.submit(group, RequestId.create(client.birthMillis(clock.millis()), random), command));
     }

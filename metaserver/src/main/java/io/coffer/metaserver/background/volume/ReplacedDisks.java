@@ -33,7 +33,7 @@ public final class ReplacedDisks implements Step {
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (groups.leads(GroupId.SYSTEM)) {
             for (Disk disk : of(calls.map())) {
-                calls.tell(GroupId.SYSTEM, new RemoveDisk(disk.id()));
+                calls.submit(GroupId.SYSTEM, new RemoveDisk(disk.id()));
                 LOG.info("disk {} was replaced, and is removed from the cluster map", disk.id());
             }
         }

@@ -166,7 +166,7 @@ public final class UnusedVolumes implements Step {
                 continue;
             }
             if (fenced.contains(id)) {
-                calls.tell(GroupId.SYSTEM, new VolumeCommand.DeleteVolume(id, volume.epoch()));
+                calls.submit(GroupId.SYSTEM, new VolumeCommand.DeleteVolume(id, volume.epoch()));
                 LOG.info(
                         "deleted volume {} of kind {}, which was empty and no longer needed",
                         id.value(),
@@ -177,13 +177,13 @@ public final class UnusedVolumes implements Step {
                 noteUsed(id);
             } else {
                 Volume readOnly = volume.with(Volume.State.READ_ONLY);
-                calls.tell(GroupId.SYSTEM, new VolumeCommand.UpdateVolume(readOnly, volume.epoch()));
+                calls.submit(GroupId.SYSTEM, new VolumeCommand.UpdateVolume(readOnly, volume.epoch()));
                 closed.add(id);
             }
         }
         if (!closed.isEmpty()) {
             for (GroupId group : bucketGroups(map)) {
-                calls.tell(group, new ReclaimCommand.FenceVolumes(closed));
+                calls.submit(group, new ReclaimCommand.FenceVolumes(closed));
             }
             // Otherwise a child may lack the fence, and the next round sets it again.
             if (calls.map().bucketGroupsSince(map).isEmpty()) {

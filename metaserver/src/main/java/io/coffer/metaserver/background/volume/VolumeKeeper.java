@@ -87,7 +87,7 @@ public final class VolumeKeeper implements Step {
                 .toList();
         for (ProtectionPolicy policy : isOneProcess ? configured : List.<ProtectionPolicy>of()) {
             for (Volume wider : VolumeWidening.of(map, policy)) {
-                calls.tell(GroupId.SYSTEM, new UpdateVolume(wider, wider.epoch()));
+                calls.submit(GroupId.SYSTEM, new UpdateVolume(wider, wider.epoch()));
                 LOG.info(
                         "adding copies to volume {}, as policy {} requires",
                         wider.id().value(),

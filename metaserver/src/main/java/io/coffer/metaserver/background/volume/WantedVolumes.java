@@ -88,7 +88,7 @@ public final class WantedVolumes {
     private static void add(Calls calls, Volume volume)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         try {
-            calls.tell(GroupId.SYSTEM, new CreateVolume(volume));
+            calls.submit(GroupId.SYSTEM, new CreateVolume(volume));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.STALE_EPOCH) {
                 throw e;
@@ -102,7 +102,7 @@ public final class WantedVolumes {
     static boolean update(Calls calls, Volume volume)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         try {
-            calls.tell(GroupId.SYSTEM, new UpdateVolume(volume, volume.epoch()));
+            calls.submit(GroupId.SYSTEM, new UpdateVolume(volume, volume.epoch()));
             return true;
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.STALE_EPOCH && e.refusal() != Refusal.NO_SUCH_VOLUME) {

@@ -178,14 +178,16 @@ public final class CheckpointReceiver implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         ServerCall.Listener<Q> listener = next.startCall(call, headers);
-        return INSTALL.equals(call.getMethodDescriptor().getFullMethodName()) ? new Parts<>(listener, call) : listener;
+        return INSTALL.equals(call.getMethodDescriptor().getFullMethodName())
+                ? new Dependencies<>(listener, call)
+                : listener;
     }
 
-    private final class Parts<Q> extends SimpleForwardingServerCallListener<Q> {
+    private final class Dependencies<Q> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
         private boolean turnedAway;
 
-        Parts(ServerCall.Listener<Q> listener, ServerCall<Q, ?> call) {
+        Dependencies(ServerCall.Listener<Q> listener, ServerCall<Q, ?> call) {
             super(listener);
             this.call = call;
         }

@@ -21,7 +21,6 @@ import io.coffer.metaserver.store.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Protection policies and their defaults. Invariants: a policy never changes, and every name that a bucket or a default has is that of a
@@ -90,7 +89,11 @@ public final class ProtectionRules {
         AccountId account = c.account();
         String name = c.name();
         if (c.ifName() != null
-                && !c.ifName().equals(account == null ? clusterDefault(tx) : AccountRules.require(tx, account).defaultPolicy())) {
+                && !c.ifName()
+                        .equals(
+                                account == null
+                                        ? clusterDefault(tx)
+                                        : AccountRules.require(tx, account).defaultPolicy())) {
             throw new RefusedException(Refusal.STALE_EPOCH);
         }
         if (!name.isEmpty()) {

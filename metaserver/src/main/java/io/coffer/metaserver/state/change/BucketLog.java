@@ -108,14 +108,14 @@ public final class BucketLog {
                         .count();
     }
 
-    /** The sequence of a new version of the bucket, from {@code least} on. In a {@link Subscription#lane}, no sequence is given out twice. */
+    /** The sequence of a new version of the bucket, from {@code least} on. In a {@link Subscription#idClass}, no sequence is given out twice. */
     public static long nextVersion(Transaction tx, BucketId bucket, long least) {
         ChangeMessages.ChangeLogRow log = tx.get(ChangeRows.LOGS, ChangeRows.log(bucket));
-        if (log == null || log.getLane() == 0) {
+        if (log == null || log.getIdClass() == 0) {
             return least;
         }
         long from = Math.max(least, log.getLastVersion() + 1);
-        long sequence = from + Math.floorMod(log.getLane() - from, Subscription.LANES);
+        long sequence = from + Math.floorMod(log.getIdClass() - from, Subscription.ID_CLASSES);
         tx.put(
                 ChangeRows.LOGS,
                 ChangeRows.log(bucket),
@@ -201,8 +201,8 @@ public final class BucketLog {
     /** Replaces the consumers that have a subscription. Waiting entries keep the definitions under which they were written. */
     void subscribe(Transaction tx, long revision, List<Subscription> subscriptions) {
         row.setRevision(revision)
-                .setLane(subscriptions.stream()
-                        .mapToInt(Subscription::lane)
+                .setIdClass(subscriptions.stream()
+                        .mapToInt(Subscription::idClass)
                         .max()
                         .orElse(0));
         Map<String, ChangeCursor> before = new TreeMap<>(cursors);

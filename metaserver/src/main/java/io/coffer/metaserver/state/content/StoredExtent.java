@@ -87,7 +87,7 @@ public record StoredExtent(
 
     /** The row of a pack that has lost a run to a deletion. */
     public StoredExtent withDeletion(Transaction tx, long nowMillis) {
-        return packedBy == null || !tellsReplaced(tx)
+        return packedBy == null || !marksReplaced(tx)
                 ? this
                 : new StoredExtent(
                         volume,
@@ -103,11 +103,11 @@ public record StoredExtent(
     /** The row for the queue, if the last user of the extent has its bytes elsewhere. */
     public StoredExtent asReplaced(Transaction tx) {
         return new StoredExtent(
-                volume, length, references, dueMillis, packedBy, liveBytes, deletedMillis, tellsReplaced(tx));
+                volume, length, references, dueMillis, packedBy, liveBytes, deletedMillis, marksReplaced(tx));
     }
 
     /** Whether the rows of a group tell replaced bytes from deleted ones. */
-    public static boolean tellsReplaced(Transaction tx) {
+    public static boolean marksReplaced(Transaction tx) {
         return ClusterVersionRules.hasReached(tx, KnownVersions.RELEASE_0_4);
     }
 

@@ -286,7 +286,7 @@ public final class ContentRules {
         retire(
                 tx,
                 stamp.tick(),
-                new Retired(null, "", content, StoredExtent.tellsReplaced(tx), 0),
+                new Retired(null, "", content, StoredExtent.marksReplaced(tx), 0),
                 stamp.nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
     }
 

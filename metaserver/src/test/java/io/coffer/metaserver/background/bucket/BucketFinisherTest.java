@@ -85,7 +85,7 @@ final class BucketFinisherTest {
 
     @Test
     void aDeletionThatWasLeftIsFinished() throws Exception {
-        metadata.tell(
+        metadata.execute(
                 ONE,
                 new PartitionCommand.ClosePartition(
                         bucket(Bucket.State.DELETING).id(), LOW.id()));
@@ -98,7 +98,7 @@ final class BucketFinisherTest {
     void aDeletionOfABucketWithSomethingInItIsTakenBack() throws Exception {
         bucket(Bucket.State.DELETING);
         // The gateway had closed the second partition when it was killed.
-        metadata.tell(
+        metadata.execute(
                 TWO, new PartitionCommand.ClosePartition(metadata.bucket("b").id(), HIGH.id()));
         metadata.given().object(metadata.bucket("b"), "a", 1);
         lookTwice();
@@ -124,7 +124,7 @@ final class BucketFinisherTest {
                     "",
                     List.of());
             metadata.given().bucket(other);
-            metadata.tell(new BucketCommand.BeginPurge(other.id()));
+            metadata.execute(new BucketCommand.BeginPurge(other.id()));
         }
         lookTwice();
         assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.DELETING);
@@ -133,10 +133,10 @@ final class BucketFinisherTest {
     @Test
     void settingsThatNotEveryPartitionHasAreToldToAll() throws Exception {
         BucketId id = bucket(Bucket.State.ACTIVE).id();
-        metadata.tell(new BucketCommand.SetBucketSetting(id, new BucketSetting.Versions(Versioning.ENABLED), false));
+        metadata.execute(new BucketCommand.SetBucketSetting(id, new BucketSetting.Versions(Versioning.ENABLED), false));
         PartitionSettings told = metadata.bucket("b").settings().partition();
         // The gateway was killed behind the first partition.
-        metadata.tell(ONE, new PartitionCommand.ApplySettings(id, LOW.id(), told));
+        metadata.execute(ONE, new PartitionCommand.ApplySettings(id, LOW.id(), told));
         lookTwice();
         assertThat(metadata.partition(LOW).orElseThrow().settings()).isEqualTo(told);
         assertThat(metadata.partition(HIGH).orElseThrow().settings()).isEqualTo(told);

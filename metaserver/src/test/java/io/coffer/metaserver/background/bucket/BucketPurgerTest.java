@@ -73,7 +73,7 @@ final class BucketPurgerTest {
         metadata.given().bucket(bucket);
         put("a", 500, VersionLock.NONE);
         put("x", 300, VersionLock.NONE);
-        metadata.tell(new BucketCommand.BeginPurge(BUCKET));
+        metadata.execute(new BucketCommand.BeginPurge(BUCKET));
     }
 
     /** Objects of ten bytes each. */
@@ -177,13 +177,13 @@ final class BucketPurgerTest {
                 .orElseThrow();
         put("c", 5, VersionLock.NONE);
 
-        assertThatThrownBy(() -> cluster.calls().tell(ONE, late)).hasMessageContaining("this purge has ended");
+        assertThatThrownBy(() -> cluster.calls().submit(ONE, late)).hasMessageContaining("this purge has ended");
         assertThat(metadata.ask(ONE, new GetUsage(new PartitionRef(BUCKET, LOW.id(), 1)))
                         .versions())
                 .isEqualTo(5);
 
         time.advance(Duration.ofSeconds(1));
-        metadata.tell(new BucketCommand.BeginPurge(BUCKET));
+        metadata.execute(new BucketCommand.BeginPurge(BUCKET));
         run(purger());
         assertThat(purges().getFirst().versions()).as("a later purge works").isEqualTo(5);
     }
@@ -211,7 +211,7 @@ final class BucketPurgerTest {
                 assertThat(cluster.isOpen(LOW)).isTrue();
             }
             // A closed partition answers no query.
-            metadata.tell(ONE, TestValues.reopenPartition(BUCKET, LOW.id()));
+            metadata.execute(ONE, TestValues.reopenPartition(BUCKET, LOW.id()));
             assertThat(metadata.ask(ONE, new GetUsage(new PartitionRef(BUCKET, LOW.id(), 1)))
                             .versions())
                     .as("only what is locked is left")

@@ -61,7 +61,7 @@ final class WindowKeeperTest {
     }
 
     private Bucket change(WindowCommand command) throws Exception {
-        Bucket changed = metadata.tell(command).bucket();
+        Bucket changed = metadata.execute(command).bucket();
         BucketFinisher.applySettings(cluster.calls(), changed);
         return changed;
     }
@@ -83,7 +83,7 @@ final class WindowKeeperTest {
     }
 
     private void deleteByForce() throws Exception {
-        metadata.tell(new BucketCommand.BeginPurge(bucket.id()));
+        metadata.execute(new BucketCommand.BeginPurge(bucket.id()));
         Step purger = new BucketPurger(cluster.calls(), groups, time);
         while (purger.run() == Step.Progress.MORE) {}
     }
@@ -191,7 +191,7 @@ final class WindowKeeperTest {
         change(new WindowCommand.CreateView(bucket.id(), "friday", moment, 20 * DAY));
         change(new WindowCommand.SetWindow(bucket.id(), 0));
         passDays(11);
-        metadata.tell(new WindowCommand.DeleteView(bucket.id(), "friday"));
+        metadata.execute(new WindowCommand.DeleteView(bucket.id(), "friday"));
         deleteByForce();
         passDays(1);
 

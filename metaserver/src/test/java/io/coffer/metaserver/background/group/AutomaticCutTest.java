@@ -53,15 +53,15 @@ final class AutomaticCutTest extends SplitterFixture {
     }
 
     private void rename() {
-        metadata.tell(group, SplitClients.renaming(first(), "a", "a2"));
+        metadata.execute(group, SplitClients.renaming(first(), "a", "a2"));
     }
 
     private void compose(String source, String key) {
-        metadata.tell(group, SplitClients.composing(first(), source, key, Versioning.UNVERSIONED));
+        metadata.execute(group, SplitClients.composing(first(), source, key, Versioning.UNVERSIONED));
     }
 
     private void put(DocumentKind kind) {
-        metadata.tell(new BucketCommand.SetBucketDocument(bucket.id(), kind, ByteBuffer.allocate(0)));
+        metadata.execute(new BucketCommand.SetBucketDocument(bucket.id(), kind, ByteBuffer.allocate(0)));
     }
 
     /** Each call is the term of a new leader. */
@@ -150,19 +150,19 @@ final class AutomaticCutTest extends SplitterFixture {
     @Test
     void anOrderTakesOverTheCutThatTheGroupHasChosen() throws Exception {
         upgradeAndFill();
-        metadata.tell(group, new SplitCommand.BeginCut(first(), ""));
+        metadata.execute(group, new SplitCommand.BeginCut(first(), ""));
         String middle =
-                metadata.tell(group, new SplitCommand.CountCut(10)).cut().key();
+                metadata.execute(group, new SplitCommand.CountCut(10)).cut().key();
         rename();
-        metadata.tell(group, new SplitCommand.BeginCut(first(), middle));
+        metadata.execute(group, new SplitCommand.BeginCut(first(), middle));
 
         assertThat(partitionsAfterAWhile()).isEqualTo(2);
     }
 
     @Test
     void anOldBucketIsNotCutAfterTheMigration() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        List.of(FIRST, SECOND).forEach(one -> metadata.tell(one, new RaiseGroupVersion(KnownVersions.RELEASE_0_3)));
+        metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        List.of(FIRST, SECOND).forEach(one -> metadata.execute(one, new RaiseGroupVersion(KnownVersions.RELEASE_0_3)));
         fill();
         rename();
         assertThat(metadata.partition(bucket.partitions().getFirst())

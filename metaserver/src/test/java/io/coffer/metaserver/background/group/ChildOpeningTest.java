@@ -63,7 +63,7 @@ final class ChildOpeningTest {
                 1,
                 0);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            GroupSplit.Parts parts = new GroupSplit.Parts(
+            GroupSplit.Dependencies dependencies = new GroupSplit.Dependencies(
                     cluster.calls(),
                     leader,
                     node -> host(node.id()),
@@ -72,7 +72,7 @@ final class ChildOpeningTest {
                     new SplitLimits(),
                     new SplitCounts());
             Future<?> opening = threads.submit(() -> {
-                new ChildOpening(parts, new GroupSpec(new GroupId(GroupId.FIRST_FORKED), PEERS)).run(parent);
+                new ChildOpening(dependencies, new GroupSpec(new GroupId(GroupId.FIRST_FORKED), PEERS)).run(parent);
                 return true;
             });
             try {

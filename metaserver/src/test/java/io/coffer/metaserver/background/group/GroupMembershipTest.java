@@ -206,13 +206,13 @@ final class GroupMembershipTest {
 
     @Test
     void aDrainWithoutATargetBecomesLate() throws Exception {
-        cluster.calls().tell(GroupId.SYSTEM, new NodeCommand.SetNodeDraining(NODES.getLast(), true));
+        cluster.calls().submit(GroupId.SYSTEM, new NodeCommand.SetNodeDraining(NODES.getLast(), true));
         assertThat(membership.lateness()).isZero();
         time.advance(Duration.ofHours(3));
         membership.run();
         assertThat(membership.lateness()).hasHours(2);
 
-        cluster.calls().tell(GroupId.SYSTEM, new NodeCommand.SetNodeDraining(NODES.getLast(), false));
+        cluster.calls().submit(GroupId.SYSTEM, new NodeCommand.SetNodeDraining(NODES.getLast(), false));
         assertThat(membership.lateness()).isZero();
         committed = List.copyOf(metadata.commands());
     }

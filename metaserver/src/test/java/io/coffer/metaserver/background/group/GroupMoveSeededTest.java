@@ -78,7 +78,7 @@ final class GroupMoveSeededTest {
         for (int round = 0; round < 200; round++) {
             job = random.nextInt(3) == 0 ? job() : job;
             Node.State state = round < 30 && random.nextInt(4) == 0 ? Node.State.DOWN : Node.State.UP;
-            cluster.metadata.tell(new NodeCommand.SetNodeState(NODES.get(3 + round % 2), state));
+            cluster.metadata.execute(new NodeCommand.SetNodeState(NODES.get(3 + round % 2), state));
             job.run();
             if (random.nextInt(4) == 0) {
                 replicate();
@@ -106,8 +106,8 @@ final class GroupMoveSeededTest {
         cluster.metadata.given().group(new MetadataGroup(GroupId.SYSTEM, first));
         first.forEach(id -> hosted.put(
                 id, first.stream().map(node -> new Peer(node, node + ":2")).toList()));
-        cluster.metadata.tell(new NodeCommand.SetNodeState(dead, Node.State.DOWN));
-        cluster.metadata.tell(new NodeCommand.SetDeparture(List.of(dead), Node.Departure.AWAITING_SUCCESSOR));
+        cluster.metadata.execute(new NodeCommand.SetNodeState(dead, Node.State.DOWN));
+        cluster.metadata.execute(new NodeCommand.SetDeparture(List.of(dead), Node.Departure.AWAITING_SUCCESSOR));
         register(NODES.get(3), dead);
 
         GroupMembership job = job();
@@ -123,7 +123,7 @@ final class GroupMoveSeededTest {
     }
 
     private void register(NodeId id, NodeId machine) {
-        cluster.metadata.tell(new NodeCommand.RegisterNode(new Node(
+        cluster.metadata.execute(new NodeCommand.RegisterNode(new Node(
                 id,
                 Node.Role.METASERVER,
                 "m" + machine,

@@ -54,7 +54,7 @@ final class GroupSplitterTest extends SplitterFixture {
         Bucket bucket = metadata.given().bucket("photos", TestGroup.OWNER);
         Partition whole = bucket.partitions().getFirst();
         for (String key : List.of("a", "b", "c", "z")) {
-            metadata.tell(
+            metadata.execute(
                     whole.group(),
                     new ObjectCommand.PutObject(
                             SplitClients.ref(bucket, whole),

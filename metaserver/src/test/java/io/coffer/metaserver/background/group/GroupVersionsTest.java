@@ -28,7 +28,7 @@ final class GroupVersionsTest {
     void eachGroupIsToldByItsLeader() throws Exception {
         step.run();
         assertThat(metadata.commands()).isEmpty();
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(2));
+        metadata.execute(new ClusterCommand.RaiseClusterVersion(2));
         cluster.leads = FIRST::equals;
         step.run();
         assertThat(List.of(FIRST, SECOND)).map(metadata::version).containsExactly(2, 1);
@@ -44,7 +44,7 @@ final class GroupVersionsTest {
     void onlyANewClusterBeginsWithTheNewestVersion() throws Exception {
         GroupVersions.begin(cluster.calls(), new KnownVersions(KnownVersions.FIRST, KnownVersions.FIRST));
         assertThat(metadata.version(GroupId.SYSTEM)).isEqualTo(1);
-        metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(1, 1))));
+        metadata.execute(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(1, 1))));
         GroupVersions.begin(cluster.calls(), KnownVersions.OWN);
         assertThat(metadata.version(GroupId.SYSTEM)).as("of one from before").isEqualTo(1);
         cluster.loseMetadata();

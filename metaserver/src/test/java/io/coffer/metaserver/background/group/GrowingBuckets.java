@@ -133,7 +133,7 @@ final class GrowingBuckets {
     GrowingBuckets(MemoryMetadata metadata, Random random, long objects, int buckets, int ticks) {
         this.metadata = metadata;
         this.ticks = ticks;
-        metadata.tell(new AccountCommand.CreateAccount(OWNER, OWNER.value(), "owner", "", false));
+        metadata.execute(new AccountCommand.CreateAccount(OWNER, OWNER.value(), "owner", "", false));
         metadata.map().bucketGroups().forEach(id -> groups.add(new Group(id)));
         sources.add(new Source("huge", 0.4 * objects, 0));
         sources.add(new Source("ascending", 0.05 * objects, 0));
@@ -177,7 +177,7 @@ final class GrowingBuckets {
     }
 
     private void create(Source source) {
-        Bucket bucket = metadata.tell(
+        Bucket bucket = metadata.execute(
                         TestValues.createBucket(source.name, source.name, OWNER, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
         Partition partition = bucket.partitions().getFirst();
@@ -199,7 +199,7 @@ final class GrowingBuckets {
                 Math.max(1, group.bytes),
                 group.requests);
         loads.observe(map.groups().get(group.id).load(), leader, tick * TICK_SECONDS * 1000)
-                .ifPresent(load -> metadata.tell(new NodeCommand.SetGroupLoad(group.id, load)));
+                .ifPresent(load -> metadata.execute(new NodeCommand.SetGroupLoad(group.id, load)));
     }
 
     private void split(Group parent, SplitPlan.Choice choice, boolean large) {
@@ -207,14 +207,14 @@ final class GrowingBuckets {
         if (entry.move() != null || !entry.behind().isEmpty()) {
             return;
         }
-        Fork ids = metadata.tell(new LayoutCommand.BeginSplit(parent.id));
+        Fork ids = metadata.execute(new LayoutCommand.BeginSplit(parent.id));
         Group child = new Group(ids.child());
         Fork fork = switch (choice) {
             case SplitPlan.Move move -> hand(parent, child, ids.moving(move.buckets()));
             case SplitPlan.Halve halve ->
                 cut(parent, child, ids, halve.partition().bucket());
         };
-        assertThat(metadata.tell(new LayoutCommand.FinishSplit(fork, entry.members())))
+        assertThat(metadata.execute(new LayoutCommand.FinishSplit(fork, entry.members())))
                 .isEqualTo(SplitStatus.FINISHED);
         groups.add(child);
         child.busyTicks = parent.busyTicks;
@@ -222,7 +222,7 @@ final class GrowingBuckets {
             half.measure();
             half.history = new ForkHistory(List.of(), half.rows);
         }
-        metadata.tell(new NodeCommand.SetGroupLoad(child.id, new GroupLoad(child.bytes, child.requestsPerSecond)));
+        metadata.execute(new NodeCommand.SetGroupLoad(child.id, new GroupLoad(child.bytes, child.requestsPerSecond)));
         splitsForSize += large ? 1 : 0;
         splitsForLoad += large ? 0 : 1;
     }

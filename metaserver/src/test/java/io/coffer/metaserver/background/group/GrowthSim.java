@@ -131,12 +131,12 @@ final class GrowthSim {
             this.random = random;
             this.ticks = size.days() * TICKS_PER_DAY;
             grow(FIRST_NODES);
-            metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(GroupId.SYSTEM, List.of(id(0)))));
+            metadata.execute(new NodeCommand.SetGroup(new MetadataGroup(GroupId.SYSTEM, List.of(id(0)))));
             for (List<MetadataGroup> plan; !(plan = plan()).isEmpty(); ) {
                 for (MetadataGroup group : plan) {
-                    metadata.tell(new NodeCommand.SetGroup(
+                    metadata.execute(new NodeCommand.SetGroup(
                             new MetadataGroup(group.id(), group.afterMove().members())));
-                    metadata.tell(new NodeCommand.SetGroupBehind(group.id(), List.of()));
+                    metadata.execute(new NodeCommand.SetGroupBehind(group.id(), List.of()));
                 }
             }
             this.buckets = new GrowingBuckets(metadata, random, size.objects(), size.buckets(), ticks);
@@ -197,7 +197,7 @@ final class GrowthSim {
 
         private void add(String rack, int nodes) {
             String name = "host-" + names;
-            metadata.tell(new NodeCommand.RegisterNode(new Node(
+            metadata.execute(new NodeCommand.RegisterNode(new Node(
                     id(names++),
                     Node.Role.METASERVER,
                     name,
@@ -230,10 +230,10 @@ final class GrowthSim {
             neededBytes += (double) held.getOrDefault(node.id(), new Held()).bytes;
             int kind = names % 3;
             if (kind != 0) {
-                metadata.tell(new NodeCommand.SetNodeState(node.id(), Node.State.LOST));
+                metadata.execute(new NodeCommand.SetNodeState(node.id(), Node.State.LOST));
             }
             at(tick + random.nextInt(TICKS_PER_DAY), () -> {
-                metadata.tell(new NodeCommand.SetNodeDraining(node.id(), true));
+                metadata.execute(new NodeCommand.SetNodeDraining(node.id(), true));
                 if (kind == 1) {
                     replaceAtOnce(node.id());
                 }
@@ -252,10 +252,10 @@ final class GrowthSim {
                     members.add(choices.newMember(new MetadataGroup(group.id(), members).withLoad(group.load()))
                             .orElseThrow());
                     checkSpread(group, members);
-                    metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
+                    metadata.execute(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
                     afterTransfer(group, () -> {
                         movedBytes += (double) group.load().bytes();
-                        metadata.tell(new NodeCommand.SetGroupBehind(group.id(), List.of()));
+                        metadata.execute(new NodeCommand.SetGroupBehind(group.id(), List.of()));
                     });
                 }
             }
@@ -266,7 +266,7 @@ final class GrowthSim {
             for (NodeId node : List.copyOf(departing)) {
                 if (map.nodes().get(node).draining()
                         && map.groups().values().stream().noneMatch(group -> group.uses(node))) {
-                    metadata.tell(new NodeCommand.RemoveNode(node));
+                    metadata.execute(new NodeCommand.RemoveNode(node));
                     departing.remove(node);
                 }
             }
@@ -297,7 +297,7 @@ final class GrowthSim {
             lastChange = tick;
             assertThat(before.move()).isNull();
             assertThat(Set.copyOf(planned.members())).isEqualTo(Set.copyOf(before.members()));
-            metadata.tell(new NodeCommand.SetGroup(planned, before.members()));
+            metadata.execute(new NodeCommand.SetGroup(planned, before.members()));
             if (move == null) {
                 leaderChanges++;
                 return;
@@ -328,7 +328,7 @@ final class GrowthSim {
             moves++;
             movedBytes += (double) group.load().bytes();
             if (move.equals(group.move())) {
-                metadata.tell(new NodeCommand.SetGroup(
+                metadata.execute(new NodeCommand.SetGroup(
                         GroupMoves.isSafe(map, group, move) ? group.afterMove() : group.withMove(null)));
             }
         }

@@ -85,11 +85,11 @@ final class LargeMapTest {
         measureRound("that round on one thread", Runnable::run);
         measure("its plan", 100, _ -> assertThat(plan()).isEmpty());
         measure("a change of one group", 50, i -> {
-            metadata.tell(new NodeCommand.SetGroupLoad(group(i), new GroupLoad(LOAD.bytes() + 1, 0)));
+            metadata.execute(new NodeCommand.SetGroupLoad(group(i), new GroupLoad(LOAD.bytes() + 1, 0)));
             metadata.map();
         });
         measure("CreateBucket", 100, i -> create("bucket-" + i));
-        metadata.tell(new NodeCommand.SetNodeDraining(node(0), true));
+        metadata.execute(new NodeCommand.SetNodeDraining(node(0), true));
         measure(
                 "the plan of a drain",
                 100,
@@ -113,10 +113,10 @@ final class LargeMapTest {
     }
 
     private void fill() {
-        metadata.tell(new AccountCommand.CreateAccount(OWNER, OWNER.value(), "owner", "", false));
+        metadata.execute(new AccountCommand.CreateAccount(OWNER, OWNER.value(), "owner", "", false));
         for (int i = 0; i < SERVERS; i++) {
             String host = "host-" + i;
-            metadata.tell(new NodeCommand.RegisterNode(new Node(
+            metadata.execute(new NodeCommand.RegisterNode(new Node(
                     node(i),
                     Node.Role.METASERVER,
                     host,
@@ -130,7 +130,7 @@ final class LargeMapTest {
             List<NodeId> members = IntStream.range(i, i + 5)
                     .mapToObj(number -> node(number % SERVERS))
                     .toList();
-            metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(group(i), members).withLoad(LOAD)));
+            metadata.execute(new NodeCommand.SetGroup(new MetadataGroup(group(i), members).withLoad(LOAD)));
             List<Peer> peers = members.stream()
                     .map(member -> new Peer(member, "host:7001"))
                     .toList();
@@ -166,7 +166,7 @@ final class LargeMapTest {
     }
 
     private Bucket create(String name) {
-        return metadata.tell(TestValues.createBucket(name, name, OWNER, "us-east-1", "", BucketSettings.UNSET))
+        return metadata.execute(TestValues.createBucket(name, name, OWNER, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
     }
 
@@ -186,8 +186,8 @@ final class LargeMapTest {
                         .toList());
         metadata.given().unopenedBucket(huge);
         measure("a split of a bucket that is in every group", 100, i -> {
-            Fork fork = metadata.tell(new LayoutCommand.BeginSplit(group(i))).cutting(huge.id(), key(i) + "x");
-            assertThat(metadata.tell(new LayoutCommand.FinishSplit(fork, List.of(node(1)))))
+            Fork fork = metadata.execute(new LayoutCommand.BeginSplit(group(i))).cutting(huge.id(), key(i) + "x");
+            assertThat(metadata.execute(new LayoutCommand.FinishSplit(fork, List.of(node(1)))))
                     .isEqualTo(SplitStatus.FINISHED);
         });
         report("its layout", huge.toMessage().getSerializedSize(), MetadataGrpcLimits.ANSWER_BYTES);

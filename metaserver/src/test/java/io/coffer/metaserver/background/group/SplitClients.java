@@ -117,7 +117,7 @@ public final class SplitClients {
         BUCKETS.forEach(name -> known.put(name, metadata.given().bucket(name, TestGroup.OWNER)));
         for (Bucket bucket : List.of(known.get("versioned"), known.get("logged"))) {
             Partition only = bucket.partitions().getFirst();
-            metadata.tell(
+            metadata.execute(
                     only.group(),
                     new PartitionCommand.ApplySettings(
                             bucket.id(), only.id(), new PartitionSettings(Versioning.ENABLED, ObjectLock.OFF, 2)));
@@ -138,7 +138,7 @@ public final class SplitClients {
                     window,
                     false);
             bucket.partitions()
-                    .forEach(partition -> metadata.tell(
+                    .forEach(partition -> metadata.execute(
                             partition.group(),
                             new PartitionCommand.ApplySettings(bucket.id(), partition.id(), settings)));
         }

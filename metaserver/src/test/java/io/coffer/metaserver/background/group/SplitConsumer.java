@@ -36,7 +36,7 @@ final class SplitConsumer {
         this.metadata = metadata;
         this.bucket = logged.id();
         Partition partition = logged.partitions().getFirst();
-        metadata.tell(
+        metadata.execute(
                 partition.group(),
                 new ChangeCommand.SetSubscriptions(
                         logged.id(), partition.id(), 1, List.of(new Subscription(CONSUMER, ByteBuffer.allocate(1)))));

@@ -177,9 +177,9 @@ final class SplitSim {
         private void restart() {
             Calls calls = cluster.calls();
             Chunks chunks = new Chunks(cluster, Runnable::run, Duration.ZERO);
-            GroupSplit.Parts parts =
-                    new GroupSplit.Parts(calls, this, _ -> this, Runnable::run, time, LIMITS, new SplitCounts());
-            splitters = List.of(new GroupSplitter(parts, this), new GroupSplitter(parts, this));
+            GroupSplit.Dependencies dependencies =
+                    new GroupSplit.Dependencies(calls, this, _ -> this, Runnable::run, time, LIMITS, new SplitCounts());
+            splitters = List.of(new GroupSplitter(dependencies, this), new GroupSplitter(dependencies, this));
             Supplier<Step> reclaimer = () -> new Reclaimer(
                     calls, chunks, this, time, new BackupHold(calls, RETENTION), () -> List.of("replica-1"));
             reclaimers = List.of(new PartReleaser(calls, this), reclaimer.get(), reclaimer.get());
@@ -254,7 +254,7 @@ final class SplitSim {
             if (random.nextInt(40) == 0) {
                 checkCuts();
                 String bucket = SplitClients.BUCKETS.get(random.nextInt(SplitClients.BUCKETS.size()));
-                metadata.tell(new BucketCommand.SetBucketDocument(
+                metadata.execute(new BucketCommand.SetBucketDocument(
                         metadata.bucket(bucket).id(), DocumentKind.CUTS_ALLOWED, ByteBuffer.allocate(0)));
                 agreed.add(bucket);
             }

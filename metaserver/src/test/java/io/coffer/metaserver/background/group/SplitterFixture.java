@@ -63,7 +63,7 @@ abstract class SplitterFixture {
 
     void orderCut(Bucket bucket) {
         Partition partition = bucket.partitions().getFirst();
-        metadata.tell(partition.group(), new SplitCommand.BeginCut(SplitClients.ref(bucket, partition), "m"));
+        metadata.execute(partition.group(), new SplitCommand.BeginCut(SplitClients.ref(bucket, partition), "m"));
     }
 
     void runFor(GroupSplitter splitter, Duration length) throws Exception {
@@ -103,7 +103,7 @@ abstract class SplitterFixture {
             }
         };
         return new GroupSplitter(
-                new GroupSplit.Parts(cluster.calls(), host, _ -> host, threads, time, limits, counts), groups);
+                new GroupSplit.Dependencies(cluster.calls(), host, _ -> host, threads, time, limits, counts), groups);
     }
 
     private Optional<MemberStatus> status(GroupId group) throws InterruptedException {

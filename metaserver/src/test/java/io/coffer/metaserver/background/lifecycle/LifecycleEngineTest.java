@@ -84,7 +84,7 @@ final class LifecycleEngineTest {
     }
 
     private void store(ByteBuffer document) {
-        metadata.tell(new BucketCommand.SetBucketDocument(bucket.id(), DocumentKind.LIFECYCLE, document));
+        metadata.execute(new BucketCommand.SetBucketDocument(bucket.id(), DocumentKind.LIFECYCLE, document));
     }
 
     private int pages() {
@@ -145,7 +145,7 @@ final class LifecycleEngineTest {
                 new ReplicationDestination.Generation(1, false),
                 "",
                 List.of(ReplicationRule.ofAll("all", "k00000")));
-        metadata.tell(new BucketCommand.SetBucketDocument(
+        metadata.execute(new BucketCommand.SetBucketDocument(
                 bucket.id(), DocumentKind.SUBSCRIPTIONS, Subscription.encode(List.of(destination.subscription(1)))));
         put(2);
         time.advance(Duration.ofMillis(2 * DAY));
@@ -157,7 +157,7 @@ final class LifecycleEngineTest {
                         partition.group(),
                         new ObjectQuery.GetObject(ref, "k00000", VersionSelector.LATEST, ByteSelection.NONE))
                 .version();
-        metadata.tell(
+        metadata.execute(
                 partition.group(),
                 new ReplicaCommand.NoteReceipts(ref, List.of(destination.receiptFor(waiting, null, "")), List.of()));
         time.advance(Duration.ofMillis(DAY));
@@ -246,7 +246,7 @@ final class LifecycleEngineTest {
     void aVersionThatIsLockedDuringTheWalkDoesNotBecomeCurrent(int count) throws Exception {
         List<ObjectVersion> versions = expireWithAllVersions(count);
         VersionId held = versions.get(1).version();
-        metadata.tell(
+        metadata.execute(
                 partition.group(),
                 TestValues.changeVersion(
                         ref(), "k", new VersionSelector.Exact(held), new VersionChange.LegalHold(true)));
@@ -265,7 +265,8 @@ final class LifecycleEngineTest {
         VersionId held = expireWithAllVersions(3).get(1).version();
         VersionChange hold =
                 new VersionChange.Retention(RetentionMode.GOVERNANCE, 0, EventHold.on(new HoldDuration(1, 0)), false);
-        metadata.tell(partition.group(), TestValues.changeVersion(ref(), "k", new VersionSelector.Exact(held), hold));
+        metadata.execute(
+                partition.group(), TestValues.changeVersion(ref(), "k", new VersionSelector.Exact(held), hold));
         runAll();
         time.advance(Duration.ofMillis(5 * DAY));
         runAll();
@@ -289,7 +290,7 @@ final class LifecycleEngineTest {
 
     /** Returns the first page of a key's versions, once a walk has read it and before it has removed any. */
     private List<ObjectVersion> expireWithAllVersions(int count) throws Exception {
-        metadata.tell(
+        metadata.execute(
                 partition.group(),
                 new PartitionCommand.ApplySettings(
                         bucket.id(),
@@ -317,7 +318,7 @@ final class LifecycleEngineTest {
     }
 
     private void putVersion() {
-        metadata.tell(
+        metadata.execute(
                 partition.group(),
                 new ObjectCommand.PutObject(
                         ref(),
@@ -379,7 +380,7 @@ final class LifecycleEngineTest {
         while (objects() > 1500) {
             engine.run();
         }
-        metadata.tell(
+        metadata.execute(
                 new BucketCommand.SetBucketDocument(bucket.id(), DocumentKind.LIFECYCLE, deleted ? null : rules(9)));
         runAll();
         assertThat(objects()).isEqualTo(1500);
@@ -467,7 +468,7 @@ final class LifecycleEngineTest {
 
     private void bucketWithRule(String name, int objects, int days) {
         Bucket other = metadata.given().bucket(name, TestGroup.OWNER);
-        metadata.tell(new BucketCommand.SetBucketDocument(other.id(), DocumentKind.LIFECYCLE, rules(days)));
+        metadata.execute(new BucketCommand.SetBucketDocument(other.id(), DocumentKind.LIFECYCLE, rules(days)));
         for (int i = 0; i < objects; i++) {
             metadata.given().object(other, "k" + i, 1);
         }

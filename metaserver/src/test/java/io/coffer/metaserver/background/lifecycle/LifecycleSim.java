@@ -125,7 +125,7 @@ final class LifecycleSim {
         Run(Random random) throws RefusedException {
             this.random = random;
             metadata.given().unopenedBucket(bucket());
-            metadata.tell(TestGroup.GROUP, TestGroup.openPartition("", ""));
+            metadata.execute(TestGroup.GROUP, TestGroup.openPartition("", ""));
             metadata.intercept(this::intercept);
             locks = random.nextInt(3) == 0;
             if (locks) {
@@ -387,7 +387,7 @@ final class LifecycleSim {
                 changed.add(rule("r" + i));
             }
             rules = List.copyOf(changed);
-            metadata.tell(new BucketCommand.SetBucketDocument(
+            metadata.execute(new BucketCommand.SetBucketDocument(
                     TestGroup.BUCKET,
                     DocumentKind.LIFECYCLE,
                     rules.isEmpty() ? null : LifecycleCodec.encode(new LifecycleRules(rules, false))));

@@ -73,7 +73,7 @@ final class NodeWatchTest {
     @Test
     void theTimeUntilALossIsPublishedOnceANodeIsDownAndTheClusterIsMigrated() throws Exception {
         pass(NodeLimits.DOWN_AFTER.plusSeconds(2), A);
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.SERVED));
+        metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.SERVED));
         pass(NodeLimits.DOWN_AFTER.plusSeconds(2), A);
         assertThat(NamedValue.ofText(cluster.calls().systemGroup(), ValueNames.LOST_AFTER)
                         .read()
@@ -160,7 +160,7 @@ final class NodeWatchTest {
 
     @Test
     void aNodeInMaintenanceIsLostOnlyAFullPeriodAfterItsEnd() throws Exception {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         maintain(B, Duration.ofMinutes(10));
         pass(Duration.ofMinutes(10).minusMillis(500), A);
         assertThat(state(B)).isEqualTo(Node.State.DOWN);

@@ -32,11 +32,11 @@ class SlowDisksTest {
     private final SlowDisks judge = new SlowDisks(new Calls(metadata, time, new Random(1)), time);
 
     private void found(int nodes, int disksEach) {
-        metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
+        metadata.execute(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
         for (int number = 0; number < nodes * disksEach; number++) {
             NodeId node = new NodeId(new UUID(1, number / disksEach));
-            metadata.tell(new NodeCommand.RegisterNode(new Node(node, "s/r/" + number / disksEach, "")));
-            metadata.tell(
+            metadata.execute(new NodeCommand.RegisterNode(new Node(node, "s/r/" + number / disksEach, "")));
+            metadata.execute(
                     new NodeCommand.RegisterDisk(new Disk(disk(number), node, "/d", Disk.State.HEALTHY, 100, 50), 0));
         }
     }
@@ -106,7 +106,7 @@ class SlowDisksTest {
     void theMarkOutlastsARestart() throws Exception {
         found(4, 1);
         after(30, 200, 8, 8, 8);
-        metadata.tell(
+        metadata.execute(
                 new NodeCommand.RegisterDisk(metadata.map().disks().get(disk(0)).withSlow(false), 0));
         assertThat(after(0, 0)).containsExactly(0);
     }
@@ -115,11 +115,11 @@ class SlowDisksTest {
     void aDiskIsComparedOnlyWithItsClass() throws Exception {
         found(1, 12);
         IntStream.range(0, 4)
-                .forEach(i -> metadata.tell(new NodeCommand.SetDiskClass(disk(i), new DiskClass("flash"))));
+                .forEach(i -> metadata.execute(new NodeCommand.SetDiskClass(disk(i), new DiskClass("flash"))));
         assertThat(after(120, 1, 1, 1, 1, 40)).isEmpty();
         assertThat(after(120, 40, 1, 1, 1, 40, 40, 40, 40, 40, 40, 40, 40)).containsExactly(0);
 
-        metadata.tell(new NodeCommand.SetDiskClass(disk(0), DiskClass.DEFAULT));
+        metadata.execute(new NodeCommand.SetDiskClass(disk(0), DiskClass.DEFAULT));
         assertThat(metadata.map().isSlow(disk(0))).isFalse();
     }
 }

@@ -68,7 +68,7 @@ abstract class BackupHoldFixture {
         cluster.addDisk(NODE, FIRST);
         cluster.addDisk(NODE, SECOND);
         metadata.given().volume(VOLUME);
-        metadata.tell(ONE, TestGroup.openPartition("", ""));
+        metadata.execute(ONE, TestGroup.openPartition("", ""));
     }
 
     /** Writes the only key, which replaces the extent before. */
@@ -76,7 +76,7 @@ abstract class BackupHoldFixture {
         ExtentId extent = ExtentId.create(metadata.birthMillis(time.millis()), random);
         cluster.write(VOLUME, extent);
         Payload content = new Payload.Extents(List.of(new ExtentSlice(extent, VOLUME.id(), ONE, LENGTH, 0, LENGTH)));
-        metadata.tell(ONE, TestGroup.put("k", LENGTH, content, WriteCondition.NONE, Versioning.UNVERSIONED));
+        metadata.execute(ONE, TestGroup.put("k", LENGTH, content, WriteCondition.NONE, Versioning.UNVERSIONED));
         return extent;
     }
 

@@ -92,7 +92,7 @@ final class BackupHoldTest extends BackupHoldFixture {
                                             .encode());
                     put();
                     time.advance(Duration.ofMinutes(20));
-                    metadata.tell(ONE, new ReclaimCommand.ReleaseParts(10));
+                    metadata.execute(ONE, new ReclaimCommand.ReleaseParts(10));
                 })
                 .times(1)
                 .when(call -> call.message() instanceof ReclaimQuery.DueExtents));
@@ -183,7 +183,7 @@ final class BackupHoldTest extends BackupHoldFixture {
 
     private ExtentSlice put(GroupId group, String key, Volume volume) {
         ExtentSlice slice = extent(group, volume);
-        metadata.tell(
+        metadata.execute(
                 group,
                 TestGroup.put(
                         key, LENGTH, new Payload.Extents(List.of(slice)), WriteCondition.NONE, Versioning.UNVERSIONED));
@@ -192,7 +192,7 @@ final class BackupHoldTest extends BackupHoldFixture {
 
     /** Replaces an object with an inline one. */
     private void discard(String key) {
-        metadata.tell(ONE, TestGroup.put(key, "x"));
+        metadata.execute(ONE, TestGroup.put(key, "x"));
         time.advance(Duration.ofSeconds(1));
     }
 
@@ -208,7 +208,7 @@ final class BackupHoldTest extends BackupHoldFixture {
             replacements.add(
                     new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), successor, false));
         });
-        assertThat(metadata.tell(group, new RewriteCommand.ReplaceRuns(TestGroup.PARTITION, true, replacements))
+        assertThat(metadata.execute(group, new RewriteCommand.ReplaceRuns(TestGroup.PARTITION, true, replacements))
                         .count())
                 .isEqualTo(successors.size());
     }
@@ -253,7 +253,7 @@ final class BackupHoldTest extends BackupHoldFixture {
     void aClassThatOverflowsDropsOnlyItsReplacedCopies() throws Exception {
         DiskClass flash = new DiskClass("flash");
         Volume small = onSecondDisk("replica-1~flash");
-        metadata.tell(new NodeCommand.SetDiskClass(SECOND, flash));
+        metadata.execute(new NodeCommand.SetDiskClass(SECOND, flash));
         metadata.given().volume(small);
         define("mixed", DiskClass.DEFAULT, flash);
         ExtentSlice large = put(ONE, "large", VOLUME);
@@ -283,7 +283,7 @@ final class BackupHoldTest extends BackupHoldFixture {
     }
 
     private void define(String name, DiskClass large, DiskClass small) {
-        metadata.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
+        metadata.execute(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
                 name, VOLUME.scheme(), VOLUME.scheme(), 1 << 18, null, Sites.ANY, false, large, small)));
     }
 
@@ -299,7 +299,7 @@ final class BackupHoldTest extends BackupHoldFixture {
                                 TestGroup.PARTITION, "tiered", VersionSelector.LATEST, ByteSelection.NONE))
                 .version()
                 .version();
-        metadata.tell(
+        metadata.execute(
                 ONE,
                 new TierCommand.SetClasses(
                         TestGroup.PARTITION, List.of(new ClassChange("tiered", version, 0, cold, "COLD"))));
@@ -322,7 +322,7 @@ final class BackupHoldTest extends BackupHoldFixture {
 
     @Test
     void theReplacedCopiesOfAllGroupsGoBeforeAnOlderDeletedObject() throws Exception {
-        metadata.tell(
+        metadata.execute(
                 TWO,
                 TestValues.openPartition(
                         TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1)));
@@ -351,7 +351,7 @@ final class BackupHoldTest extends BackupHoldFixture {
 
     /** Deletes an object after a backup, and then replaces the copy of another one in a second group. */
     private List<ExtentId> deleteAndConvert() throws Exception {
-        metadata.tell(
+        metadata.execute(
                 TWO,
                 TestValues.openPartition(
                         TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1)));

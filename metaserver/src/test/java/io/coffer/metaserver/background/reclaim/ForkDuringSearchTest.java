@@ -101,7 +101,7 @@ final class ForkDuringSearchTest {
                 if (calls.getAndIncrement() == call) {
                     metadata.splits().cut("photos", "a");
                     metadata.splits().dropLeftovers();
-                    metadata.tell(PARENT, new ReclaimCommand.ForgetExtents(List.of(extent)));
+                    metadata.execute(PARENT, new ReclaimCommand.ForgetExtents(List.of(extent)));
                 }
             }));
 
@@ -119,7 +119,7 @@ final class ForkDuringSearchTest {
         ExtentId extent = ExtentId.create(time.millis(), new Random(1));
         cluster.write(VOLUME, extent);
         Bucket bucket = cluster.metadata.bucket("photos");
-        cluster.metadata.tell(
+        cluster.metadata.execute(
                 PARENT,
                 new ObjectCommand.PutObject(
                         SplitClients.ref(bucket, bucket.partitions().getFirst()),

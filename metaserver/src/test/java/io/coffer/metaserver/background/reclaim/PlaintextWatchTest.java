@@ -68,7 +68,7 @@ final class PlaintextWatchTest {
         cluster.addDisk(NODE, FIRST);
         cluster.addDisk(NODE, SECOND);
         metadata.given().volume(VOLUME);
-        metadata.tell(
+        metadata.execute(
                 GROUP,
                 TestValues.openPartition(
                         TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", GROUP, 1)));
@@ -82,11 +82,11 @@ final class PlaintextWatchTest {
 
     private void putPlaintext() {
         Payload content = new Payload.Extents(List.of(new ExtentSlice(written(), VOLUME.id(), GROUP, 1, 0, 1)));
-        metadata.tell(GROUP, TestGroup.put("k", 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));
+        metadata.execute(GROUP, TestGroup.put("k", 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));
     }
 
     private void delete() {
-        metadata.tell(GROUP, TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        metadata.execute(GROUP, TestGroup.delete("k", null, Versioning.UNVERSIONED));
     }
 
     private void upgrade() {

@@ -148,7 +148,7 @@ final class ReclaimSim {
                 metadata.given().volume(volume);
             }
             for (GroupId group : cluster.groups.all()) {
-                metadata.tell(
+                metadata.execute(
                         group,
                         TestValues.openPartition(
                                 TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", group, 1)));
@@ -306,7 +306,7 @@ final class ReclaimSim {
             }
             ExtentId key = List.copyOf(committed.keySet()).get(random.nextInt(committed.size()));
             Upload upload = committed.remove(key);
-            metadata.tell(upload.group(), TestGroup.delete(key.toString(), null, Versioning.UNVERSIONED));
+            metadata.execute(upload.group(), TestGroup.delete(key.toString(), null, Versioning.UNVERSIONED));
         }
 
         private List<ExtentSlice> waiting(GroupId group) {

@@ -276,11 +276,11 @@ final class ReclaimTest {
     void partsAreReleasedWhileThereAreAny() throws Exception {
         PartReleaser releaser = new PartReleaser(cluster.calls(), cluster.groups);
         Partition partition = new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1);
-        metadata.tell(TWO, TestValues.openPartition(TestGroup.BUCKET, partition));
+        metadata.execute(TWO, TestValues.openPartition(TestGroup.BUCKET, partition));
         for (int i = 0; i <= ReclaimLimits.RELEASED_PER_STEP; i++) {
             Payload content = new Payload.Extents(List.of(new ExtentSlice(written(), VOLUME.id(), TWO, 1, 0, 1)));
-            metadata.tell(TWO, TestGroup.put("k", 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));
-            metadata.tell(TWO, TestGroup.delete("k", null, Versioning.UNVERSIONED));
+            metadata.execute(TWO, TestGroup.put("k", 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));
+            metadata.execute(TWO, TestGroup.delete("k", null, Versioning.UNVERSIONED));
         }
         time.advance(Duration.ofMinutes(16));
         assertThat(releaser.run()).isEqualTo(Step.Progress.MORE);

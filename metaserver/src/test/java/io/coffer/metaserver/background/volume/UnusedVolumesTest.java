@@ -72,7 +72,7 @@ final class UnusedVolumesTest {
         cluster.addDisk(NODE, SECOND);
         metadata.given().volume(WANTED);
         metadata.given().volume(UNUSED);
-        metadata.tell(ONE, TestGroup.openPartition("", ""));
+        metadata.execute(ONE, TestGroup.openPartition("", ""));
     }
 
     private void settle() throws Exception {
@@ -102,7 +102,7 @@ final class UnusedVolumesTest {
         cluster.listGroups();
         settle();
         ExtentSlice standIn = slice(WANTED, ONE).asStandInFor(TestGroup.CODED_KIND);
-        metadata.tell(ONE, put(standIn));
+        metadata.execute(ONE, put(standIn));
         ReplaceStandIn coded =
                 new ReplaceStandIn(standIn.extent(), standIn.extent().successor(time.millis(), random), UNUSED.id());
 
@@ -114,7 +114,7 @@ final class UnusedVolumesTest {
     @Test
     void anExtentThatIsCommittedJustBeforeTheFenceKeepsItsVolume() throws Exception {
         cluster.listGroups();
-        metadata.intercept(Interceptor.before(call -> metadata.tell(ONE, put(slice(UNUSED, ONE))))
+        metadata.intercept(Interceptor.before(call -> metadata.execute(ONE, put(slice(UNUSED, ONE))))
                 .times(1)
                 .when(call -> call.message() instanceof ReclaimCommand.FenceVolumes));
 
@@ -131,7 +131,7 @@ final class UnusedVolumesTest {
         settle();
         assertThat(metadata.map().volumes()).containsEntry(UNUSED.id(), UNUSED);
 
-        metadata.tell(TWO, new ReclaimCommand.ForgetExtents(List.of(queued.extent())));
+        metadata.execute(TWO, new ReclaimCommand.ForgetExtents(List.of(queued.extent())));
         time.advance(VolumeJobLimits.USED_VOLUMES_EVERY);
         settle();
         assertThat(volumes()).containsOnly(WANTED.id());
@@ -148,7 +148,7 @@ final class UnusedVolumesTest {
                 Volume.State.OPEN,
                 Collections.nCopies(3, new Member(NODE, FIRST)));
         metadata.given().volume(coded);
-        metadata.tell(ONE, put(slice(WANTED, ONE).asStandInFor(VolumeKind.of(coded))));
+        metadata.execute(ONE, put(slice(WANTED, ONE).asStandInFor(VolumeKind.of(coded))));
 
         settle();
 

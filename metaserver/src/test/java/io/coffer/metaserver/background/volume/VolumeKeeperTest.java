@@ -105,7 +105,7 @@ final class VolumeKeeperTest {
     void aPlanFromBeforeADrainIsDroppedWithoutFailingTheJob() throws Exception {
         ClusterMap before = cluster.metadata.map();
         Volume full = volumes(Volume.State.OPEN).getFirst();
-        cluster.metadata.tell(new NodeCommand.SetDiskDraining(Topology.disk(1), true));
+        cluster.metadata.execute(new NodeCommand.SetDiskDraining(Topology.disk(1), true));
 
         WantedVolumes.renew(cluster.calls(), before, VolumeKind.of(full), List.of(full), List.of());
 
@@ -117,7 +117,7 @@ final class VolumeKeeperTest {
     @Test
     void aDrainLetsWritersTurnToOtherVolumesBeforeMembersMove() throws Exception {
         cluster.addDisk(NODE, Topology.disk(4));
-        cluster.metadata.tell(new NodeCommand.SetDiskDraining(Topology.disk(1), true));
+        cluster.metadata.execute(new NodeCommand.SetDiskDraining(Topology.disk(1), true));
         MemberReplacer replacer = new MemberReplacer(cluster.calls(), cluster.groups, this::statuses, time);
         replacer.run();
         assertThat(volumes(Volume.State.OPEN)).allMatch(Volume::isOnTrack);

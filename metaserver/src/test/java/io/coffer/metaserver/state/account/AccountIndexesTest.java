@@ -28,23 +28,23 @@ class AccountIndexesTest {
 
     @Test
     void theUpgradeBuildsTheRowsAndLaterChangesMaintainThem() {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3 - 1));
-        group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
-        group.tell(new AccountCommand.CreateAccount(ANN, "a", "ann", "Ann@example.org", false));
-        group.tell(new IdentityCommand.SetAccountTenant(ANN, "campus"));
+        group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3 - 1));
+        group.execute(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
+        group.execute(new AccountCommand.CreateAccount(ANN, "a", "ann", "Ann@example.org", false));
+        group.execute(new IdentityCommand.SetAccountTenant(ANN, "campus"));
         group.given().bucket("before", ANN);
         assertThat(named("campus", "ann@example.org"))
                 .as("older logs give the same rows")
                 .isEmpty();
 
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         group.given().bucket("after", ANN);
         assertThat(buckets()).isEqualTo(2);
         assertThat(named("campus", "ANN@example.org")).containsExactly("ann");
         assertThat(named("campus", "ann@example")).isEmpty();
 
-        group.tell(new IdentityCommand.SetAccountTenant(ANN, ""));
+        group.execute(new IdentityCommand.SetAccountTenant(ANN, ""));
         assertThat(buckets()).isZero();
         assertThat(named("campus", "ann@example.org")).isEmpty();
         assertThat(named("", "ann@example.org")).containsExactly("ann");
@@ -58,7 +58,7 @@ class AccountIndexesTest {
 
     private long buckets() {
         QuotaHolder campus = new QuotaHolder.OfTenant("campus");
-        group.tell(new QuotaCommand.SetQuota(
+        group.execute(new QuotaCommand.SetQuota(
                 campus, new QuotaLimits(new Quantity(9, 9), 9, 0, QuotaLimits.Authority.OPERATOR)));
         return group.ask(new QuotaQuery.FindQuota(campus)).quotas().getFirst().buckets();
     }

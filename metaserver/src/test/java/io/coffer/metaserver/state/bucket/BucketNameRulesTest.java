@@ -33,10 +33,10 @@ final class BucketNameRulesTest {
     @BeforeEach
     void open(@TempDir(factory = MemoryTempDirFactory.class) Path directory) throws RefusedException {
         group = TestGroup.system(directory);
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_2));
-        group.tell(new AccountCommand.CreateAccount(ANN, "a", "ann", "", false));
-        group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
-        group.tell(new IdentityCommand.SetAccountTenant(ANN, "campus"));
+        group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_2));
+        group.execute(new AccountCommand.CreateAccount(ANN, "a", "ann", "", false));
+        group.execute(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
+        group.execute(new IdentityCommand.SetAccountTenant(ANN, "campus"));
     }
 
     @AfterEach
@@ -46,7 +46,7 @@ final class BucketNameRulesTest {
 
     private Bucket create(String qualifiedName, boolean anyCase) throws RefusedException {
         BucketName name = BucketName.parse(qualifiedName);
-        return group.tell(new BucketCommand.CreateBucket(
+        return group.execute(new BucketCommand.CreateBucket(
                         name.name(), name.folded(), ANN, "r", "", BucketSettings.UNSET, name.tenant(), anyCase))
                 .bucket();
     }
@@ -66,7 +66,7 @@ final class BucketNameRulesTest {
 
     @Test
     void aGatewayThatHasNotHeardOfAMoveCreatesNothingInTheOldTenant() throws RefusedException {
-        group.tell(new IdentityCommand.SetAccountTenant(ANN, ""));
+        group.execute(new IdentityCommand.SetAccountTenant(ANN, ""));
         assertThat(refusal(() -> create("campus:videos", false))).isEqualTo(Refusal.INVALID_ARGUMENT);
     }
 

@@ -48,9 +48,9 @@ class BucketSettingRulesTest {
     @BeforeEach
     void open() throws RefusedException {
         group = TestGroup.system(directory);
-        group.tell(new AccountCommand.CreateAccount(ANN, "c", "ann", "", false));
-        bucket = group.tell(create(BucketSettings.UNSET)).bucket().id();
-        group.tell(new BucketCommand.ActivateBucket(bucket));
+        group.execute(new AccountCommand.CreateAccount(ANN, "c", "ann", "", false));
+        bucket = group.execute(create(BucketSettings.UNSET)).bucket().id();
+        group.execute(new BucketCommand.ActivateBucket(bucket));
     }
 
     @AfterEach
@@ -63,7 +63,7 @@ class BucketSettingRulesTest {
     }
 
     private BucketSettings set(BucketSetting setting) throws RefusedException {
-        return group.tell(new BucketCommand.SetBucketSetting(bucket, setting, false))
+        return group.execute(new BucketCommand.SetBucketSetting(bucket, setting, false))
                 .bucket()
                 .settings();
     }
@@ -73,7 +73,7 @@ class BucketSettingRulesTest {
     }
 
     private BucketSettings document(DocumentKind kind, @Nullable String content) throws RefusedException {
-        return group.tell(new BucketCommand.SetBucketDocument(
+        return group.execute(new BucketCommand.SetBucketDocument(
                         bucket, kind, content == null ? null : StandardCharsets.UTF_8.encode(content)))
                 .bucket()
                 .settings();
@@ -100,14 +100,14 @@ class BucketSettingRulesTest {
         assertThat(enabled.isPending()).isTrue();
         BucketSettings blocked = set(new BucketSetting.PublicAccess(new PublicAccessBlock(true, true, true, true)));
         assertThat(blocked.revision()).isEqualTo(enabled.revision() + 1);
-        group.tell(new BucketCommand.NoteSettingsApplied(
+        group.execute(new BucketCommand.NoteSettingsApplied(
                 bucket, enabled.partition().revision()));
         assertThat(read().isPending()).isFalse();
         set(new BucketSetting.Versions(Versioning.SUSPENDED));
-        group.tell(new BucketCommand.NoteSettingsApplied(
+        group.execute(new BucketCommand.NoteSettingsApplied(
                 bucket, enabled.partition().revision()));
         assertThat(read().isPending()).as("an older revision is").isTrue();
-        group.tell(new BucketCommand.NoteSettingsApplied(bucket, 1000));
+        group.execute(new BucketCommand.NoteSettingsApplied(bucket, 1000));
         assertThat(read().applied()).isEqualTo(read().revision());
     }
 
@@ -169,7 +169,7 @@ class BucketSettingRulesTest {
 
     @Test
     void aDocumentHasBounds() {
-        assertThat(TestGroup.refusal(() -> group.tell(new BucketCommand.SetBucketDocument(
+        assertThat(TestGroup.refusal(() -> group.execute(new BucketCommand.SetBucketDocument(
                         bucket,
                         DocumentKind.LIFECYCLE,
                         ByteBuffer.allocate(StateLimits.MAX_BUCKET_DOCUMENT_BYTES + 1)))))
@@ -181,8 +181,8 @@ class BucketSettingRulesTest {
         document(DocumentKind.POLICY, "one");
         document(DocumentKind.CORS, "other");
         int with = group.rows("requests").size();
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket));
-        group.tell(new BucketCommand.FinishBucketDeletion(bucket));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket));
+        group.execute(new BucketCommand.FinishBucketDeletion(bucket));
         // The bucket, its two index rows and its two documents.
         assertThat(group.rows("requests")).hasSize(with - 5);
         assertThat(TestGroup.refusal(() -> document(DocumentKind.POLICY))).isEqualTo(Refusal.NO_SUCH_BUCKET);
@@ -196,8 +196,8 @@ class BucketSettingRulesTest {
     void aCreationThatIsTakenUpWithOtherSettingsGetsThem() throws RefusedException {
         CreateBucket plain = TestValues.createBucket("c", "c", ANN, "us-east-1", "", BucketSettings.UNSET);
         CreateBucket versioned = TestValues.createBucket("c", "c", ANN, "us-east-1", "", Versioning.ENABLED);
-        Bucket first = group.tell(plain).bucket();
-        Bucket second = group.tell(versioned).bucket();
+        Bucket first = group.execute(plain).bucket();
+        Bucket second = group.execute(versioned).bucket();
         assertThat(second.id()).isEqualTo(first.id());
         assertThat(second.versioning()).isEqualTo(Versioning.ENABLED);
         assertThat(second.settings().partition().revision())
@@ -205,7 +205,7 @@ class BucketSettingRulesTest {
         assertThat(second.settings().isPending())
                 .as("its partitions may have the first ones")
                 .isTrue();
-        assertThat(group.tell(versioned).bucket()).isEqualTo(second);
+        assertThat(group.execute(versioned).bucket()).isEqualTo(second);
         assertThat(second.settings().documents()).isEqualTo(Map.of());
     }
 }

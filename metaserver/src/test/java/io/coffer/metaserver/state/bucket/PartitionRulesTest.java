@@ -61,13 +61,13 @@ class PartitionRulesTest {
 
     @Test
     void openingAgainChangesNothingAndOtherwiseIsRefused() throws RefusedException {
-        group.tell(TestGroup.openPartition("", ""));
-        assertThat(TestGroup.refusal(() -> group.tell(TestGroup.openPartition("a", ""))))
+        group.execute(TestGroup.openPartition("", ""));
+        assertThat(TestGroup.refusal(() -> group.execute(TestGroup.openPartition("a", ""))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(TestGroup.refusal(() -> group.tell(TestValues.openPartition(
+        assertThat(TestGroup.refusal(() -> group.execute(TestValues.openPartition(
                         BUCKET, new Partition(new PartitionId(77), "", "", new GroupId(2), 1)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(TestGroup.refusal(() -> group.tell(TestValues.openPartition(
+        assertThat(TestGroup.refusal(() -> group.execute(TestValues.openPartition(
                         new BucketId(99), new Partition(PARTITION.partition(), "", "", TestGroup.GROUP, 1)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
     }
@@ -77,11 +77,12 @@ class PartitionRulesTest {
     }
 
     private void apply(Versioning versioning, long revision) throws RefusedException {
-        group.tell(new PartitionCommand.ApplySettings(BUCKET, PARTITION.partition(), settings(versioning, revision)));
+        group.execute(
+                new PartitionCommand.ApplySettings(BUCKET, PARTITION.partition(), settings(versioning, revision)));
     }
 
     private boolean putsNullVersion(Versioning told) throws RefusedException {
-        return group.tell(TestGroup.put("k", "x", WriteCondition.NONE, told)).nullVersion();
+        return group.execute(TestGroup.put("k", "x", WriteCondition.NONE, told)).nullVersion();
     }
 
     @Test
@@ -90,12 +91,13 @@ class PartitionRulesTest {
         assertThat(putsNullVersion(Versioning.UNVERSIONED)).isTrue();
         apply(Versioning.ENABLED, 4);
         assertThat(putsNullVersion(Versioning.UNVERSIONED)).isFalse();
-        DeleteReply deleted = group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        DeleteReply deleted = group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
         assertThat(deleted.deleteMarker()).isTrue();
         assertThat(deleted.nullVersion()).isFalse();
         apply(Versioning.SUSPENDED, 6);
         assertThat(putsNullVersion(Versioning.ENABLED)).isTrue();
-        assertThat(group.tell(TestGroup.delete("k", null, Versioning.ENABLED)).nullVersion())
+        assertThat(group.execute(TestGroup.delete("k", null, Versioning.ENABLED))
+                        .nullVersion())
                 .isTrue();
         // Two by the command's belief, one by the partition's, and the marker in their midst; the null version was
         // taken again.
@@ -108,7 +110,7 @@ class PartitionRulesTest {
         apply(Versioning.SUSPENDED, 3);
         apply(Versioning.SUSPENDED, 4);
         assertThat(putsNullVersion(Versioning.SUSPENDED)).isFalse();
-        group.tell(new PartitionCommand.OpenPartition(
+        group.execute(new PartitionCommand.OpenPartition(
                 BUCKET,
                 new Partition(PARTITION.partition(), "", "", TestGroup.GROUP, 1),
                 settings(Versioning.SUSPENDED, 5)));
@@ -117,68 +119,69 @@ class PartitionRulesTest {
 
     @Test
     void aClosedPartitionTakesSettingsForTheCaseThatItIsReopened() throws RefusedException {
-        group.tell(CLOSE);
+        group.execute(CLOSE);
         apply(Versioning.ENABLED, 4);
-        group.tell(REOPEN);
+        group.execute(REOPEN);
         group.restart();
         assertThat(putsNullVersion(Versioning.UNVERSIONED)).isFalse();
     }
 
     @Test
     void settingsOfNoPartitionAreRefused() {
-        assertThat(TestGroup.refusal(() -> group.tell(new PartitionCommand.ApplySettings(
+        assertThat(TestGroup.refusal(() -> group.execute(new PartitionCommand.ApplySettings(
                         BUCKET, new PartitionId(77), settings(Versioning.ENABLED, 1)))))
                 .isEqualTo(Refusal.WRONG_PARTITION);
-        assertThat(TestGroup.refusal(() -> group.tell(new PartitionCommand.ApplySettings(
+        assertThat(TestGroup.refusal(() -> group.execute(new PartitionCommand.ApplySettings(
                         new BucketId(99), PARTITION.partition(), settings(Versioning.ENABLED, 1)))))
                 .isEqualTo(Refusal.WRONG_PARTITION);
     }
 
     @Test
     void aClosedPartitionAnswersThatThereIsNoBucket() throws RefusedException {
-        group.tell(CLOSE);
-        group.tell(CLOSE);
-        assertThat(TestGroup.refusal(() -> group.tell(TestGroup.put("k", "x")))).isEqualTo(Refusal.NO_SUCH_BUCKET);
+        group.execute(CLOSE);
+        group.execute(CLOSE);
+        assertThat(TestGroup.refusal(() -> group.execute(TestGroup.put("k", "x"))))
+                .isEqualTo(Refusal.NO_SUCH_BUCKET);
         assertThat(TestGroup.refusal(() -> group.get("k"))).isEqualTo(Refusal.NO_SUCH_BUCKET);
-        assertThat(TestGroup.refusal(() -> group.tell(TestGroup.openPartition("", ""))))
+        assertThat(TestGroup.refusal(() -> group.execute(TestGroup.openPartition("", ""))))
                 .as("a late opening")
                 .isEqualTo(Refusal.NO_SUCH_BUCKET);
-        group.tell(REOPEN);
-        group.tell(REOPEN);
-        group.tell(TestGroup.put("k", "x"));
+        group.execute(REOPEN);
+        group.execute(REOPEN);
+        group.execute(TestGroup.put("k", "x"));
     }
 
     @Test
     void onlyAnEmptyPartitionIsClosed() throws RefusedException {
-        group.tell(TestGroup.put("k", "x"));
-        assertThat(TestGroup.refusal(() -> group.tell(CLOSE))).isEqualTo(Refusal.BUCKET_NOT_EMPTY);
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.put("k", "x"));
+        assertThat(TestGroup.refusal(() -> group.execute(CLOSE))).isEqualTo(Refusal.BUCKET_NOT_EMPTY);
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
         VersionId marker =
-                group.tell(TestGroup.delete("k", null, Versioning.ENABLED)).version();
-        assertThat(TestGroup.refusal(() -> group.tell(CLOSE))).isEqualTo(Refusal.BUCKET_NOT_EMPTY);
+                group.execute(TestGroup.delete("k", null, Versioning.ENABLED)).version();
+        assertThat(TestGroup.refusal(() -> group.execute(CLOSE))).isEqualTo(Refusal.BUCKET_NOT_EMPTY);
         assertThat(marker).isNotNull();
         if (marker != null) {
-            group.tell(TestGroup.delete(
+            group.execute(TestGroup.delete(
                     "k", new io.coffer.common.metadata.object.VersionSelector.Exact(marker), Versioning.ENABLED));
         }
-        group.tell(CLOSE);
+        group.execute(CLOSE);
     }
 
     @Test
     void closingWhatWasNeverOpenedIsDone() throws RefusedException {
-        group.tell(new PartitionCommand.ClosePartition(BUCKET, new PartitionId(55)));
-        assertThat(TestGroup.refusal(() -> group.tell(TestValues.reopenPartition(BUCKET, new PartitionId(55)))))
+        group.execute(new PartitionCommand.ClosePartition(BUCKET, new PartitionId(55)));
+        assertThat(TestGroup.refusal(() -> group.execute(TestValues.reopenPartition(BUCKET, new PartitionId(55)))))
                 .isEqualTo(Refusal.WRONG_PARTITION);
-        assertThat(TestGroup.refusal(
-                        () -> group.tell(new PartitionCommand.ClosePartition(new BucketId(99), PARTITION.partition()))))
+        assertThat(TestGroup.refusal(() ->
+                        group.execute(new PartitionCommand.ClosePartition(new BucketId(99), PARTITION.partition()))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
     }
 
     private UploadId upload(String key, ExtentSlice extent) throws RefusedException {
         UploadId upload = group.upload();
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION, key, upload, TestGroup.OWNER, TestGroup.OWNER, ObjectAttributes.EMPTY, null, null));
-        group.tell(new UploadCommand.PutPart(
+        group.execute(new UploadCommand.PutPart(
                 PARTITION,
                 key,
                 upload,
@@ -195,13 +198,13 @@ class PartitionRulesTest {
         ExtentSlice first = group.extent(10);
         ExtentSlice second = group.extent(20);
         UploadId gone = upload("k", first);
-        group.tell(CLOSE);
-        group.tell(REOPEN);
+        group.execute(CLOSE);
+        group.execute(REOPEN);
         UploadId later = upload("k", second);
         assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 1, 20, 0, 0, 20L));
         assertThat(TestGroup.refusal(() -> group.ask(new UploadQuery.GetUpload(PARTITION, "k", gone))))
                 .isEqualTo(Refusal.NO_SUCH_UPLOAD);
-        assertThat(TestGroup.refusal(() -> group.tell(new UploadCommand.AbortUpload(PARTITION, "k", gone))))
+        assertThat(TestGroup.refusal(() -> group.execute(new UploadCommand.AbortUpload(PARTITION, "k", gone))))
                 .isEqualTo(Refusal.NO_SUCH_UPLOAD);
         UploadsPage page = group.ask(TestValues.listUploads(PARTITION, "", "", "", null, 10));
         assertThat(page.entries()).hasSize(1);
@@ -217,10 +220,10 @@ class PartitionRulesTest {
     @Test
     void aDownloadGoesOnBehindTheEndOfItsBucket() throws RefusedException {
         ExtentSlice extent = group.extent(10);
-        VersionId version = group.tell(group.putExtents("k", Versioning.UNVERSIONED, extent))
+        VersionId version = group.execute(group.putExtents("k", Versioning.UNVERSIONED, extent))
                 .version();
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
-        group.tell(CLOSE);
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(CLOSE);
         assertThat(group.ask(new ObjectQuery.ReadRuns(PARTITION, "k", version, 0, 10))
                         .runs())
                 .containsExactly(new DataRun.ExtentRun(extent));

@@ -64,9 +64,9 @@ final class ProtectionRulesTest {
             @Override
             public void opened(long revision) {}
         });
-        group.tell(new AccountCommand.CreateAccount(ANN, "a", "ann", "", false));
-        group.tell(new AccountCommand.CreateAccount(BOB, "b", "bob", "", false));
-        group.tell(new CreatePolicy(ARCHIVE));
+        group.execute(new AccountCommand.CreateAccount(ANN, "a", "ann", "", false));
+        group.execute(new AccountCommand.CreateAccount(BOB, "b", "bob", "", false));
+        group.execute(new CreatePolicy(ARCHIVE));
     }
 
     @AfterEach
@@ -79,12 +79,12 @@ final class ProtectionRulesTest {
     }
 
     private Bucket bucket(String name, AccountId owner, String policy) throws RefusedException {
-        return group.tell(TestValues.createBucket(name, name, owner, "r", policy, BucketSettings.UNSET))
+        return group.execute(TestValues.createBucket(name, name, owner, "r", policy, BucketSettings.UNSET))
                 .bucket();
     }
 
     private void assertInUse(String why) {
-        assertThatThrownBy(() -> group.tell(new DeletePolicy("archive")))
+        assertThatThrownBy(() -> group.execute(new DeletePolicy("archive")))
                 .isInstanceOfSatisfying(RefusedException.class, e -> {
                     assertThat(e.refusal()).isEqualTo(Refusal.POLICY_IN_USE);
                     assertThat(e.detail()).isEqualTo(why);
@@ -94,10 +94,10 @@ final class ProtectionRulesTest {
     @Test
     void aPolicyNeverChanges() throws RefusedException {
         ClusterMap before = map();
-        group.tell(new CreatePolicy(ARCHIVE));
-        assertThat(TestGroup.refusal(() -> group.tell(new CreatePolicy(policy("archive", "ec-8+4")))))
+        group.execute(new CreatePolicy(ARCHIVE));
+        assertThat(TestGroup.refusal(() -> group.execute(new CreatePolicy(policy("archive", "ec-8+4")))))
                 .isEqualTo(Refusal.POLICY_EXISTS);
-        assertThat(TestGroup.refusal(() -> group.tell(new CreatePolicy(policy("ec-4+2", "ec-8+4")))))
+        assertThat(TestGroup.refusal(() -> group.execute(new CreatePolicy(policy("ec-4+2", "ec-8+4")))))
                 .isEqualTo(Refusal.POLICY_EXISTS);
         group.restart();
         assertThat(map()).isEqualTo(before);
@@ -107,7 +107,7 @@ final class ProtectionRulesTest {
     @Test
     void watchersOfTheMapSeePoliciesComeAndGo() throws RefusedException {
         bucket("b", ANN, "ec-4+2");
-        group.tell(new DeletePolicy("archive"));
+        group.execute(new DeletePolicy("archive"));
 
         ClusterMap watched = ClusterMap.EMPTY;
         MapUpdates stream = new MapUpdates();
@@ -126,8 +126,8 @@ final class ProtectionRulesTest {
     @Test
     void aBucketGetsWhatItAsksForElseItsAccountsDefaultElseTheClusters() throws RefusedException {
         assertThat(bucket("none", ANN, "").policy()).isEmpty();
-        group.tell(new SetDefaultPolicy(null, "replica-2"));
-        group.tell(new SetDefaultPolicy(ANN, "archive"));
+        group.execute(new SetDefaultPolicy(null, "replica-2"));
+        group.execute(new SetDefaultPolicy(ANN, "archive"));
         assertThat(bucket("asked", ANN, "replica-1").policy()).isEqualTo("replica-1");
         assertThat(bucket("anns", ANN, "").policy()).isEqualTo("archive");
         assertThat(bucket("bobs", BOB, "").policy()).isEqualTo("replica-2");
@@ -143,13 +143,13 @@ final class ProtectionRulesTest {
         ClusterMap before = map();
         for (String name : List.of("nope", "ec-21+2", "EC-4+2")) {
             assertThat(TestGroup.refusal(() -> bucket("b", ANN, name))).isEqualTo(Refusal.NO_SUCH_POLICY);
-            assertThat(TestGroup.refusal(() -> group.tell(new SetDefaultPolicy(null, name))))
+            assertThat(TestGroup.refusal(() -> group.execute(new SetDefaultPolicy(null, name))))
                     .isEqualTo(Refusal.NO_SUCH_POLICY);
-            assertThat(TestGroup.refusal(() -> group.tell(new DeletePolicy(name))))
+            assertThat(TestGroup.refusal(() -> group.execute(new DeletePolicy(name))))
                     .isEqualTo(Refusal.NO_SUCH_POLICY);
         }
         assertThat(TestGroup.refusal(
-                        () -> group.tell(new SetDefaultPolicy(new AccountId("000000000009"), "replica-2"))))
+                        () -> group.execute(new SetDefaultPolicy(new AccountId("000000000009"), "replica-2"))))
                 .isEqualTo(Refusal.NO_SUCH_ACCOUNT);
         assertThat(TestGroup.refusal(() -> group.ask(new BucketQuery.GetBucket("b"))))
                 .isEqualTo(Refusal.NO_SUCH_BUCKET);
@@ -158,20 +158,20 @@ final class ProtectionRulesTest {
 
     @Test
     void aPolicyIsDeletedOnlyWhenNothingNamesIt() throws RefusedException {
-        group.tell(new SetDefaultPolicy(null, "archive"));
-        group.tell(new SetDefaultPolicy(BOB, "archive"));
+        group.execute(new SetDefaultPolicy(null, "archive"));
+        group.execute(new SetDefaultPolicy(BOB, "archive"));
         Bucket unfinished = bucket("b", ANN, "");
         assertInUse("it is the default of the cluster");
-        group.tell(new SetDefaultPolicy(null, ""));
-        group.tell(new AccountCommand.SetAccountEnabled(BOB, false));
+        group.execute(new SetDefaultPolicy(null, ""));
+        group.execute(new AccountCommand.SetAccountEnabled(BOB, false));
         assertInUse("it is the default of account bob");
-        group.tell(new AccountCommand.DeleteAccount(BOB));
+        group.execute(new AccountCommand.DeleteAccount(BOB));
         assertInUse("bucket b has it");
-        group.tell(new BucketCommand.BeginBucketDeletion(unfinished.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(unfinished.id()));
         assertInUse("bucket b has it");
-        group.tell(new BucketCommand.FinishBucketDeletion(unfinished.id()));
+        group.execute(new BucketCommand.FinishBucketDeletion(unfinished.id()));
 
-        group.tell(new DeletePolicy("archive"));
+        group.execute(new DeletePolicy("archive"));
         assertThat(TestGroup.refusal(() -> bucket("late", ANN, "archive"))).isEqualTo(Refusal.NO_SUCH_POLICY);
     }
 
@@ -179,7 +179,7 @@ final class ProtectionRulesTest {
     void anInterruptedCreationGoesOnWithThePolicyThatIsAskedForNow() throws RefusedException {
         Bucket first = bucket("b", ANN, "replica-1");
         assertThat(bucket("b", ANN, "archive")).isEqualTo(first.withPolicy("archive"));
-        group.tell(new BucketCommand.ActivateBucket(first.id()));
+        group.execute(new BucketCommand.ActivateBucket(first.id()));
         assertThat(TestGroup.refusal(() -> bucket("b", ANN, "replica-2"))).isEqualTo(Refusal.BUCKET_OWNED_BY_YOU);
         assertThat(group.ask(new BucketQuery.GetBucket("b")).bucket().policy()).isEqualTo("archive");
         assertThat(map().policies()).doesNotContainKey("replica-2");
@@ -189,10 +189,10 @@ final class ProtectionRulesTest {
     void definedPoliciesAreBoundedAndBuiltInOnesDoNotCount() throws RefusedException {
         bucket("b", ANN, "replica-1");
         for (int i = 1; i < StateLimits.MAX_POLICIES; i++) {
-            group.tell(new CreatePolicy(policy("p" + i, "ec-4+2")));
+            group.execute(new CreatePolicy(policy("p" + i, "ec-4+2")));
         }
-        assertThat(TestGroup.refusal(() -> group.tell(new CreatePolicy(policy("more", "ec-4+2")))))
+        assertThat(TestGroup.refusal(() -> group.execute(new CreatePolicy(policy("more", "ec-4+2")))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        group.tell(new CreatePolicy(ARCHIVE));
+        group.execute(new CreatePolicy(ARCHIVE));
     }
 }

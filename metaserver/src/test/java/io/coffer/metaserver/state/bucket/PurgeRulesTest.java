@@ -63,7 +63,7 @@ class PurgeRulesTest {
     }
 
     private PurgedReply purge(ByteBuffer after, int versions) throws RefusedException {
-        return group.tell(
+        return group.execute(
                 new ObjectCommand.PurgePartition(TestGroup.BUCKET, PARTITION.partition(), after, versions, 0));
     }
 
@@ -92,23 +92,24 @@ class PurgeRulesTest {
         for (int i = 0; i < 60; i++) {
             String key = "k" + random.nextInt(12) + "/\u0000".substring(0, random.nextInt(3));
             switch (random.nextInt(4)) {
-                case 0 -> group.tell(TestGroup.delete(key, null, ON));
+                case 0 -> group.execute(TestGroup.delete(key, null, ON));
                 case 1 ->
-                    group.tell(put(key, "text", WriteCondition.NONE, random.nextBoolean() ? ON : Versioning.SUSPENDED));
+                    group.execute(
+                            put(key, "text", WriteCondition.NONE, random.nextBoolean() ? ON : Versioning.SUSPENDED));
                 default -> {
                     extents.add(group.extent(100));
-                    group.tell(group.putExtents(key, ON, extents.getLast()));
+                    group.execute(group.putExtents(key, ON, extents.getLast()));
                 }
             }
         }
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION, "u", group.upload(), TestGroup.OWNER, TestGroup.OWNER, ObjectAttributes.EMPTY, null, null));
         UsageReply usage = group.usage();
         PurgedReply purged = purgeAll(step);
         assertThat(purged.versions()).isEqualTo(usage.versions() + usage.deleteMarkers());
         assertThat(purged.bytes()).isEqualTo(usage.bytes());
         assertThat(purged.kept()).isZero();
-        group.tell(new PartitionCommand.ClosePartition(TestGroup.BUCKET, PARTITION.partition()));
+        group.execute(new PartitionCommand.ClosePartition(TestGroup.BUCKET, PARTITION.partition()));
         group.releaseAll();
         try (Snapshot snapshot = group.snapshot()) {
             RowInvariants.check(snapshot);
@@ -125,14 +126,14 @@ class PurgeRulesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 1000})
     void whatIsLockedStaysAndIsThereWhenThePartitionIsOpenAgain(int step) throws RefusedException {
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 TestGroup.BUCKET, new PartitionId(3), new PartitionSettings(ON, new ObjectLock(true, null), 2)));
-        VersionId held = group.tell(put("a", "held")).version();
-        group.tell(put("a", "free"));
-        VersionId retained = group.tell(put("b", "retained")).version();
-        group.tell(TestGroup.delete("b", null, ON));
-        group.tell(put("c", "free"));
-        VersionId current = group.tell(put("d", "governed")).version();
+        VersionId held = group.execute(put("a", "held")).version();
+        group.execute(put("a", "free"));
+        VersionId retained = group.execute(put("b", "retained")).version();
+        group.execute(TestGroup.delete("b", null, ON));
+        group.execute(put("c", "free"));
+        VersionId current = group.execute(put("d", "governed")).version();
         change("a", held, new VersionChange.LegalHold(true));
         long until = group.nowMillis() + 1_000_000;
         change("b", retained, new VersionChange.Retention(RetentionMode.COMPLIANCE, until, false));
@@ -144,7 +145,7 @@ class PurgeRulesTest {
         assertThat(refusal(new PartitionCommand.ClosePartition(TestGroup.BUCKET, PARTITION.partition())))
                 .isEqualTo(Refusal.BUCKET_NOT_EMPTY);
         assertThat(purgeAll(step).versions()).isZero();
-        group.tell(TestValues.reopenPartition(TestGroup.BUCKET, PARTITION.partition()));
+        group.execute(TestValues.reopenPartition(TestGroup.BUCKET, PARTITION.partition()));
         assertThat(group.body("a")).isEqualTo("held");
         assertThat(group.body("b")).isEqualTo("retained");
         assertThat(group.body("d")).isEqualTo("governed");
@@ -156,17 +157,17 @@ class PurgeRulesTest {
     }
 
     private void change(String key, VersionId version, VersionChange change) throws RefusedException {
-        group.tell(TestValues.changeVersion(PARTITION, key, new VersionSelector.Exact(version), change));
+        group.execute(TestValues.changeVersion(PARTITION, key, new VersionSelector.Exact(version), change));
     }
 
     private Refusal refusal(BucketGroupCommand<?> command) {
-        return TestGroup.refusal(() -> group.tell(command));
+        return TestGroup.refusal(() -> group.execute(command));
     }
 
     @Test
     void aRepeatedStepGoesOn() throws RefusedException {
         for (int i = 0; i < 10; i++) {
-            group.tell(put("k" + i, "x"));
+            group.execute(put("k" + i, "x"));
         }
         purge(START, 4);
         assertThat(purge(START, 4).versions()).isEqualTo(4);

@@ -43,8 +43,8 @@ class ChangeLogFormatTest {
     void theRowsOfALogWithOneEntry(@TempDir(factory = MemoryTempDirFactory.class) Path directory)
             throws RefusedException {
         try (TestGroup group = TestGroup.bucket(directory)) {
-            group.tell(new ChangeCommand.SetSubscriptions(BUCKET, PARTITION.partition(), 5, SUBSCRIPTIONS));
-            group.tell(new ObjectCommand.PutObject(
+            group.execute(new ChangeCommand.SetSubscriptions(BUCKET, PARTITION.partition(), 5, SUBSCRIPTIONS));
+            group.execute(new ObjectCommand.PutObject(
                     PARTITION.causedBy(new Origin("o", "p", "a", "r", "", "")),
                     "k",
                     TestGroup.OWNER,
@@ -55,7 +55,7 @@ class ChangeLogFormatTest {
                     new Payload.Inline(ByteBuffer.allocate(1)),
                     WriteCondition.NONE,
                     Versioning.UNVERSIONED));
-            group.tell(new ChangeCommand.AdvanceCursor(BUCKET, "c", 2, 0, "f", 0));
+            group.execute(new ChangeCommand.AdvanceCursor(BUCKET, "c", 2, 0, "f", 0));
 
             StringBuilder text = new StringBuilder();
             try (Snapshot snapshot = group.snapshot();
@@ -82,7 +82,7 @@ class ChangeLogFormatTest {
             @TempDir(factory = MemoryTempDirFactory.class) Path directory) throws RefusedException {
         try (TestGroup group = TestGroup.bucket(directory)) {
             assertThat(logged(group, "event::a", 1).attributes()).isNull();
-            group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+            group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
             Origin origin = new Origin("", "", "", "", "h", "a");
             ObjectChange detailed = logged(group, "event::b", 2);
             assertThat(detailed.origin()).isEqualTo(origin);
@@ -96,9 +96,9 @@ class ChangeLogFormatTest {
     }
 
     private static ObjectChange logged(TestGroup group, String consumer, int revision) throws RefusedException {
-        group.tell(new ChangeCommand.SetSubscriptions(
+        group.execute(new ChangeCommand.SetSubscriptions(
                 BUCKET, PARTITION.partition(), revision, List.of(new Subscription(consumer, ByteBuffer.allocate(0)))));
-        group.tell(new ObjectCommand.PutObject(
+        group.execute(new ObjectCommand.PutObject(
                 PARTITION.causedBy(revision == 1 ? Origin.UNKNOWN : new Origin("", "", "", "", "h", "a")),
                 "k",
                 TestGroup.OWNER,

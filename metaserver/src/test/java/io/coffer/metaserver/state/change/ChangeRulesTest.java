@@ -73,7 +73,7 @@ class ChangeRulesTest {
     }
 
     private void subscribe(PartitionRef partition, String... consumers) throws RefusedException {
-        group.tell(new ChangeCommand.SetSubscriptions(
+        group.execute(new ChangeCommand.SetSubscriptions(
                 partition.bucket(),
                 partition.partition(),
                 ++revision,
@@ -91,7 +91,7 @@ class ChangeRulesTest {
     }
 
     private ChangeCursor advance(String consumer, long position, String failure) throws RefusedException {
-        return group.tell(new ChangeCommand.AdvanceCursor(BUCKET, consumer, GATEWAY, position, failure, 0));
+        return group.execute(new ChangeCommand.AdvanceCursor(BUCKET, consumer, GATEWAY, position, failure, 0));
     }
 
     private ChangeLogsReply due(long millis) throws RefusedException {
@@ -115,7 +115,7 @@ class ChangeRulesTest {
 
     private void write(PartitionRef partition, int count) throws RefusedException {
         for (int i = 0; i < count; i++) {
-            group.tell(new ObjectCommand.PutObject(
+            group.execute(new ObjectCommand.PutObject(
                     partition,
                     "key",
                     OWNER,
@@ -145,15 +145,15 @@ class ChangeRulesTest {
 
     @Test
     void onlyCommittedChangesAreLoggedInTheirOrderAndOnce() throws RefusedException {
-        group.tell(put("before", "unseen"));
+        group.execute(put("before", "unseen"));
         subscribe("hook");
         RequestId repeated = group.request();
-        PutReply first = group.tell(repeated, put("a", "12345"));
-        group.tell(repeated, put("a", "12345"));
-        assertThat(refusal(() ->
-                        group.tell(put("a", "x", new WriteCondition(List.of(), List.of("*")), Versioning.UNVERSIONED))))
+        PutReply first = group.execute(repeated, put("a", "12345"));
+        group.execute(repeated, put("a", "12345"));
+        assertThat(refusal(() -> group.execute(
+                        put("a", "x", new WriteCondition(List.of(), List.of("*")), Versioning.UNVERSIONED))))
                 .isEqualTo(Refusal.PRECONDITION_FAILED);
-        group.tell(new ObjectCommand.DeleteObjects(
+        group.execute(new ObjectCommand.DeleteObjects(
                 PARTITION,
                 List.of(
                         TestGroup.target("missing", null),
@@ -161,7 +161,7 @@ class ChangeRulesTest {
                         DeleteTarget.newest("a", first.version())),
                 Versioning.UNVERSIONED,
                 OWNER));
-        group.tell(new ObjectCommand.PurgePartition(BUCKET, PARTITION.partition(), ByteBuffer.allocate(0), 10, 0));
+        group.execute(new ObjectCommand.PurgePartition(BUCKET, PARTITION.partition(), ByteBuffer.allocate(0), 10, 0));
         group.restart();
 
         List<ObjectChange> changes = read("hook", 0).changes();
@@ -195,7 +195,7 @@ class ChangeRulesTest {
         subscribe("kept", "dropped");
         write(PARTITION, 2);
         subscribe("kept", "added");
-        group.tell(new ChangeCommand.SetSubscriptions(BUCKET, PARTITION.partition(), revision - 1, List.of()));
+        group.execute(new ChangeCommand.SetSubscriptions(BUCKET, PARTITION.partition(), revision - 1, List.of()));
 
         assertThat(advance("kept", 0, "").position()).isZero();
         assertThat(advance("added", 0, "").position()).isEqualTo(2);
@@ -207,7 +207,7 @@ class ChangeRulesTest {
         List<String> definitions = List.of("first", "second", "third");
         for (String definition : definitions) {
             for (String saved : List.of("without entries", definition)) {
-                group.tell(new ChangeCommand.SetSubscriptions(
+                group.execute(new ChangeCommand.SetSubscriptions(
                         BUCKET,
                         PARTITION.partition(),
                         ++revision,
@@ -233,9 +233,9 @@ class ChangeRulesTest {
         subscribe("hook");
         advance("hook", 0, "");
         ChangeCommand.AdvanceCursor other = new ChangeCommand.AdvanceCursor(BUCKET, "hook", OTHER_GATEWAY, 0, "", 0);
-        assertThat(refusal(() -> group.tell(other))).isEqualTo(Refusal.STALE_EPOCH);
+        assertThat(refusal(() -> group.execute(other))).isEqualTo(Refusal.STALE_EPOCH);
         group.pass(ChangeCursor.LEASE.toMillis() + 1000);
-        assertThat(group.tell(other).holder()).isEqualTo(OTHER_GATEWAY);
+        assertThat(group.execute(other).holder()).isEqualTo(OTHER_GATEWAY);
         assertThat(refusal(() -> advance("hook", 0, ""))).isEqualTo(Refusal.STALE_EPOCH);
     }
 
@@ -262,13 +262,13 @@ class ChangeRulesTest {
     @Test
     void theLongestLogLosesItsOldestEntriesAndOthersLoseNone() throws RefusedException {
         PartitionRef other = new PartitionRef(new BucketId(8), new PartitionId(4), 1);
-        group.tell(new PartitionCommand.OpenPartition(
+        group.execute(new PartitionCommand.OpenPartition(
                 other.bucket(),
                 new Partition(other.partition(), "", "", TestGroup.GROUP, 1),
                 PartitionSettings.UNTOLD));
         subscribe("hook");
         subscribe(other, "hook");
-        group.tell(new ChangeCommand.LimitChangeLogs(10_000));
+        group.execute(new ChangeCommand.LimitChangeLogs(10_000));
 
         write(PARTITION, 200);
         assertThat(due(0).totals().bytes()).isBetween(9_800L, 10_000L);
@@ -285,7 +285,7 @@ class ChangeRulesTest {
         assertThat(read("hook", 0).first()).isEqualTo(behind.lost() + 1);
         assertThat(storedEntries()).isEqualTo(behind.waiting() + 40);
 
-        group.tell(new ChangeCommand.LimitChangeLogs(9_000));
+        group.execute(new ChangeCommand.LimitChangeLogs(9_000));
         advance("hook", 0, "down");
         assertThat(due(0).totals().bytes()).isBetween(8_800L, 9_000L);
     }
@@ -309,22 +309,22 @@ class ChangeRulesTest {
     void theLogOfADeletedBucketEndsOnceItIsDelivered() throws RefusedException {
         subscribe("hook");
         write(PARTITION, 1);
-        group.tell(TestGroup.delete("key", null, Versioning.UNVERSIONED));
-        group.tell(new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition()));
-        group.tell(new ChangeCommand.TrimChangeLog(BUCKET, true));
+        group.execute(TestGroup.delete("key", null, Versioning.UNVERSIONED));
+        group.execute(new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition()));
+        group.execute(new ChangeCommand.TrimChangeLog(BUCKET, true));
         assertThat(read("hook", 0).changes()).hasSize(2);
         assertThat(read("hook", 0).definition()).isEqualTo(StandardCharsets.UTF_8.encode("for hook"));
 
         advance("hook", 2, "");
         assertThat(due(Long.MAX_VALUE).logs()).singleElement().matches(ChangeLogsReply.Log::closed);
-        group.tell(new ChangeCommand.TrimChangeLog(BUCKET, true));
+        group.execute(new ChangeCommand.TrimChangeLog(BUCKET, true));
         subscribe("late");
         assertThat(due(Long.MAX_VALUE))
                 .isEqualTo(new ChangeLogsReply(ChangeTotals.EMPTY, List.of(), ByteBuffer.allocate(0)));
     }
 
     private void setAside(String consumer, long number) throws RefusedException {
-        group.tell(aside(BUCKET, consumer, number));
+        group.execute(aside(BUCKET, consumer, number));
     }
 
     private static ChangeCommand.SetChangeAside aside(BucketId bucket, String consumer, long number) {
@@ -334,7 +334,7 @@ class ChangeRulesTest {
 
     @Test
     void changesThatAreSetAsideAreBoundedAndOutlastTheirEntries() throws RefusedException {
-        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         subscribe("hook");
         int last = StateLimits.MAX_SET_ASIDE + 1;
         write(PARTITION, last);
@@ -346,7 +346,7 @@ class ChangeRulesTest {
         assertThat(refusal(() -> setAside("hook", last + 1))).isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(consumer(BUCKET).waiting()).isOne();
 
-        group.tell(new ChangeCommand.DeleteSetAside(BUCKET, "hook", List.of(1L, 1L, 5000L)));
+        group.execute(new ChangeCommand.DeleteSetAside(BUCKET, "hook", List.of(1L, 1L, 5000L)));
         setAside("hook", last);
         assertThat(storedEntries()).isZero();
         assertThat(due(Long.MAX_VALUE).logs()).hasSize(1);
@@ -365,10 +365,10 @@ class ChangeRulesTest {
 
     @Test
     void aConsumerKeepsItsShareWhenOthersHaveFilledTheGroup() throws RefusedException {
-        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         for (int i = 0; i < StateLimits.MAX_SET_ASIDE_IN_GROUP / StateLimits.MAX_SET_ASIDE / 10; i++) {
             PartitionRef other = new PartitionRef(new BucketId(100 + i), new PartitionId(100 + i), 1);
-            group.tell(TestValues.openPartition(
+            group.execute(TestValues.openPartition(
                     other.bucket(), new Partition(other.partition(), "", "", TestGroup.GROUP, 1)));
             String[] consumers = "0123456789".split("", 10);
             subscribe(other, consumers);
@@ -393,20 +393,20 @@ class ChangeRulesTest {
 
     @Test
     void aDeletedBucketKeepsItsChangesAsideForAWeek() throws RefusedException {
-        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         subscribe("hook");
         write(PARTITION, 1);
-        group.tell(TestGroup.delete("key", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("key", null, Versioning.UNVERSIONED));
         setAside("hook", 2);
-        group.tell(new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition()));
+        group.execute(new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition()));
         assertThat(due(Long.MAX_VALUE / 2).logs())
                 .as("it is trimmed periodically")
                 .hasSize(1);
-        group.tell(new ChangeCommand.TrimChangeLog(BUCKET, true));
+        group.execute(new ChangeCommand.TrimChangeLog(BUCKET, true));
         assertThat(consumer(BUCKET).setAside()).isOne();
 
         group.pass(StateLimits.CHANGE_RETENTION.plusMinutes(1).toMillis());
-        group.tell(new ChangeCommand.TrimChangeLog(BUCKET, true));
+        group.execute(new ChangeCommand.TrimChangeLog(BUCKET, true));
         assertThat(due(Long.MAX_VALUE))
                 .isEqualTo(new ChangeLogsReply(ChangeTotals.EMPTY, List.of(), ByteBuffer.allocate(0)));
     }
@@ -415,9 +415,9 @@ class ChangeRulesTest {
     void watchesAreFewAndEndWithTheirLeases() throws RefusedException {
         subscribe();
         for (int i = 0; i < StateLimits.MAX_WATCHES; i++) {
-            group.tell(new ChangeCommand.WatchChanges(BUCKET, "watch" + i, 0));
+            group.execute(new ChangeCommand.WatchChanges(BUCKET, "watch" + i, 0));
         }
-        assertThat(refusal(() -> group.tell(new ChangeCommand.WatchChanges(BUCKET, "another", 0))))
+        assertThat(refusal(() -> group.execute(new ChangeCommand.WatchChanges(BUCKET, "another", 0))))
                 .isEqualTo(Refusal.ENTITY_IN_USE);
         write(PARTITION, StateLimits.MAX_TRIMMED + 1);
         assertThat(read("watch0", 0).changes()).isNotEmpty();
@@ -425,7 +425,7 @@ class ChangeRulesTest {
         group.pass(Duration.ofMinutes(1).toMillis());
         for (int step = 0; step < 2; step++) {
             assertThat(due(group.nowMillis()).logs()).hasSize(1);
-            group.tell(new ChangeCommand.TrimChangeLog(BUCKET, false));
+            group.execute(new ChangeCommand.TrimChangeLog(BUCKET, false));
         }
         assertThat(storedEntries()).isZero();
         assertThat(due(Long.MAX_VALUE))

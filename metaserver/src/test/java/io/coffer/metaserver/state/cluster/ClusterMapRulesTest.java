@@ -63,10 +63,10 @@ class ClusterMapRulesTest {
     void open() throws RefusedException {
         group = TestGroup.system(directory);
         for (int i = 1; i <= 4; i++) {
-            group.tell(new RegisterNode(node(i)));
-            group.tell(new RegisterDisk(disk(i), REPORTED));
+            group.execute(new RegisterNode(node(i)));
+            group.execute(new RegisterDisk(disk(i), REPORTED));
         }
-        group.tell(new VolumeCommand.CreateVolume(volume(1, 1, 2, 3)));
+        group.execute(new VolumeCommand.CreateVolume(volume(1, 1, 2, 3)));
     }
 
     @AfterEach
@@ -145,22 +145,22 @@ class ClusterMapRulesTest {
     }
 
     private void caughtUp(int index) throws RefusedException {
-        group.tell(TestValues.memberCaughtUp(FIRST, index, first().epoch(), marks(index), 0));
+        group.execute(TestValues.memberCaughtUp(FIRST, index, first().epoch(), marks(index), 0));
     }
 
     private @Nullable Refusal refusal(SystemGroupCommand<?> command) {
-        return TestGroup.refusal(() -> group.tell(command));
+        return TestGroup.refusal(() -> group.execute(command));
     }
 
     // Nodes
 
     @Test
     void aNodeThatRegistersAgainIsUpAndStaysDraining() throws RefusedException {
-        group.tell(new NodeCommand.SetNodeState(node(1).id(), Node.State.DOWN));
-        group.tell(new NodeCommand.SetNodeDraining(node(1).id(), true));
+        group.execute(new NodeCommand.SetNodeState(node(1).id(), Node.State.DOWN));
+        group.execute(new NodeCommand.SetNodeDraining(node(1).id(), true));
         assertThat(map().nodes().get(node(1).id()))
                 .isEqualTo(node(1).withState(Node.State.DOWN).withDraining(true));
-        group.tell(new RegisterNode(node(1)));
+        group.execute(new RegisterNode(node(1)));
         assertThat(map().nodes().get(node(1).id())).isEqualTo(node(1).withDraining(true));
     }
 
@@ -179,11 +179,11 @@ class ClusterMapRulesTest {
     void whatIsUsedCantBeRemoved() throws RefusedException {
         assertThat(refusal(new NodeCommand.RemoveNode(node(1).id()))).isEqualTo(Refusal.NODE_IN_USE);
         assertThat(refusal(new NodeCommand.RemoveDisk(disk(1).id()))).isEqualTo(Refusal.NODE_IN_USE);
-        group.tell(new NodeCommand.RemoveNode(node(4).id()));
+        group.execute(new NodeCommand.RemoveNode(node(4).id()));
         assertThat(map().nodes()).doesNotContainKey(node(4).id());
         assertThat(map().disks()).doesNotContainKey(disk(4).id());
-        group.tell(new RegisterNode(metaserver(1)));
-        group.tell(new NodeCommand.SetGroup(
+        group.execute(new RegisterNode(metaserver(1)));
+        group.execute(new NodeCommand.SetGroup(
                 new MetadataGroup(new GroupId(1), List.of(metaserver(1).id()))));
         assertThat(refusal(new NodeCommand.RemoveNode(metaserver(1).id()))).isEqualTo(Refusal.NODE_IN_USE);
     }
@@ -191,8 +191,8 @@ class ClusterMapRulesTest {
     @Test
     void aNodeThatWasRemovedNeverComesBack() throws RefusedException {
         NodeId gone = node(4).id();
-        group.tell(new ClusterCommand.CreateToken("t", Node.Role.DATASERVER, hash(1), group.nowMillis() + 60_000));
-        group.tell(new NodeCommand.RemoveNode(gone));
+        group.execute(new ClusterCommand.CreateToken("t", Node.Role.DATASERVER, hash(1), group.nowMillis() + 60_000));
+        group.execute(new NodeCommand.RemoveNode(gone));
 
         assertThat(map().removed()).containsOnlyKeys(gone);
         assertThat(refusal(new RegisterNode(node(4)))).isEqualTo(Refusal.NODE_REMOVED);
@@ -201,8 +201,8 @@ class ClusterMapRulesTest {
         assertThat(refusal(new NodeCommand.RemoveNode(gone))).isEqualTo(Refusal.NO_SUCH_NODE);
         Node heir =
                 new Node(new NodeId(new UUID(9, 9)), node(4).role(), node(4).name(), "", "", "", Node.State.UP, false);
-        group.tell(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, heir.id(), hash(5)));
-        group.tell(new RegisterNode(heir));
+        group.execute(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, heir.id(), hash(5)));
+        group.execute(new RegisterNode(heir));
         assertThat(map().nodes()).containsKey(heir.id());
     }
 
@@ -210,7 +210,7 @@ class ClusterMapRulesTest {
 
     @Test
     void aGroupsMembersAreMetaservers() throws RefusedException {
-        group.tell(new RegisterNode(metaserver(1)));
+        group.execute(new RegisterNode(metaserver(1)));
         NodeId meta = metaserver(1).id();
         for (List<NodeId> bad : List.of(List.<NodeId>of(), List.of(meta, meta), List.of(node(1).id()))) {
             assertThat(refusal(new NodeCommand.SetGroup(new MetadataGroup(new GroupId(1), bad))))
@@ -223,23 +223,23 @@ class ClusterMapRulesTest {
         GroupId id = new GroupId(1);
         List<NodeId> metas = new java.util.ArrayList<>();
         for (int i = 1; i <= 3; i++) {
-            group.tell(new RegisterNode(metaserver(i)));
+            group.execute(new RegisterNode(metaserver(i)));
             metas.add(metaserver(i).id());
         }
-        group.tell(new NodeCommand.SetGroup(new MetadataGroup(id, metas.subList(0, 2))));
+        group.execute(new NodeCommand.SetGroup(new MetadataGroup(id, metas.subList(0, 2))));
         assertThat(map().groups().get(id).behind()).isEmpty();
-        group.tell(new NodeCommand.SetGroup(new MetadataGroup(id, metas)));
+        group.execute(new NodeCommand.SetGroup(new MetadataGroup(id, metas)));
         assertThat(map().groups().get(id).behind()).containsExactly(metas.get(2));
 
-        group.tell(new NodeCommand.SetGroupBehind(id, List.of(metas.get(1), node(1).id())));
+        group.execute(new NodeCommand.SetGroupBehind(id, List.of(metas.get(1), node(1).id())));
         assertThat(map().groups().get(id).behind()).containsExactly(metas.get(1));
-        group.tell(new NodeCommand.SetGroup(new MetadataGroup(id, metas.reversed())));
+        group.execute(new NodeCommand.SetGroup(new MetadataGroup(id, metas.reversed())));
         assertThat(map().groups().get(id))
                 .isEqualTo(new MetadataGroup(id, metas.reversed(), false, List.of(metas.get(1))));
         assertThat(refusal(new NodeCommand.SetGroup(new MetadataGroup(id, metas), metas)))
                 .as("planned from members that it no longer has")
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        group.tell(new NodeCommand.SetGroupBehind(id, List.of()));
+        group.execute(new NodeCommand.SetGroupBehind(id, List.of()));
         assertThat(map().groups().get(id).behind()).isEmpty();
         assertThat(refusal(new NodeCommand.SetGroupBehind(new GroupId(2), List.of())))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
@@ -248,15 +248,15 @@ class ClusterMapRulesTest {
     @Test
     void bucketsTakeTheEmptiestGroupsByTurns() throws RefusedException {
         AccountId ann = new AccountId("000000000001");
-        group.tell(new AccountCommand.CreateAccount(ann, "c", "ann", "", false));
-        group.tell(new RegisterNode(metaserver(1)));
+        group.execute(new AccountCommand.CreateAccount(ann, "c", "ann", "", false));
+        group.execute(new RegisterNode(metaserver(1)));
         for (int id = 0; id <= 3; id++) {
-            group.tell(new NodeCommand.SetGroup(
+            group.execute(new NodeCommand.SetGroup(
                     new MetadataGroup(new GroupId(id), List.of(metaserver(1).id()))));
         }
         List<Integer> groups = new java.util.ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            groups.add(group.tell(
+            groups.add(group.execute(
                             TestValues.createBucket("bucket" + i, "bucket" + i, ann, "r", "", Versioning.UNVERSIONED))
                     .bucket()
                     .partitions()
@@ -268,10 +268,10 @@ class ClusterMapRulesTest {
         assertThat(groups.subList(3, 6)).isEqualTo(groups.subList(0, 3));
 
         for (int id = 1; id <= 3; id++) {
-            group.tell(new NodeCommand.SetGroupLoad(new GroupId(id), new GroupLoad((id == 2 ? 1L : 2L) << 30, 0)));
+            group.execute(new NodeCommand.SetGroupLoad(new GroupId(id), new GroupLoad((id == 2 ? 1L : 2L) << 30, 0)));
         }
         for (String name : List.of("one", "two", "three")) {
-            assertThat(group.tell(TestValues.createBucket(name, name, ann, "r", "", Versioning.UNVERSIONED))
+            assertThat(group.execute(TestValues.createBucket(name, name, ann, "r", "", Versioning.UNVERSIONED))
                             .bucket()
                             .partitions()
                             .getFirst()
@@ -284,11 +284,11 @@ class ClusterMapRulesTest {
 
     @Test
     void aMissedWriteMakesAMemberBehindUntilItHasComparedItself() throws RefusedException {
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
         assertThat(behind(0)).isZero();
         assertThat(behind(1)).isEqualTo(500);
         long revision = map().revision();
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 600))));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 600))));
         assertThat(behind(1)).isEqualTo(500);
         assertThat(map().revision()).as("nothing new for the map").isEqualTo(revision);
         caughtUp(1);
@@ -298,34 +298,34 @@ class ClusterMapRulesTest {
 
     @Test
     void aWriteMissedDuringAComparisonAsksForAnother() throws RefusedException {
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
         long before = marks(1);
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 700))));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 700))));
         assertThat(refusal(TestValues.memberCaughtUp(FIRST, 1, 1, before, 0))).isEqualTo(Refusal.STALE_EPOCH);
         assertThat(behind(1)).isEqualTo(500);
     }
 
     @Test
     void aSourceThatIsSetBackDuringAComparisonAsksForAnotherAndOneThatMissesAWriteDoesNot() throws RefusedException {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 0, 600))));
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 2, Member.BEHIND_FROM_THE_START))));
+        group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 0, 600))));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 2, Member.BEHIND_FROM_THE_START))));
         caughtUp(2);
         assertThat(refusal(new MemberCaughtUp(FIRST, 1, 1, marks(1), 0, List.of(new SlotSetbacks(2, 0)))))
                 .isEqualTo(Refusal.STALE_EPOCH);
         assertThat(refusal(new MemberCaughtUp(FIRST, 1, 1, marks(1), 0, List.of(new SlotSetbacks(3, 0)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(behind(1)).isEqualTo(500);
-        group.tell(
+        group.execute(
                 new MemberCaughtUp(FIRST, 1, 1, marks(1), 0, List.of(new SlotSetbacks(0, 0), new SlotSetbacks(2, 1))));
         assertThat(behind(1)).isZero();
     }
 
     @Test
     void aReplacedMemberStartsEmptyAndTheOthersStayAsTheyAre() throws RefusedException {
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
-        Volume updated = group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1))
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
+        Volume updated = group.execute(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1))
                 .volume();
         assertThat(updated.epoch()).isEqualTo(2);
         assertThat(updated.members())
@@ -342,13 +342,13 @@ class ClusterMapRulesTest {
         caughtUp(0);
         assertThat(behind(0)).isZero();
         assertThat(first().members().getFirst().previous()).isNull();
-        group.tell(new NodeCommand.RemoveDisk(disk(1).id()));
+        group.execute(new NodeCommand.RemoveDisk(disk(1).id()));
     }
 
     @Test
     void membersThatAVolumeGetsInAdditionHaveNothingYet() throws RefusedException {
-        Volume narrow =
-                group.tell(new VolumeCommand.CreateVolume(replicated(1, 1, 2))).volume();
+        Volume narrow = group.execute(new VolumeCommand.CreateVolume(replicated(1, 1, 2)))
+                .volume();
         Volume wide = new Volume(
                 narrow.id(),
                 1,
@@ -356,7 +356,7 @@ class ClusterMapRulesTest {
                 new ProtectionScheme.Replicated(4),
                 Volume.State.OPEN,
                 replicated(1, 1, 2, 3, 4).members());
-        Volume updated = group.tell(new VolumeCommand.UpdateVolume(wide, 1)).volume();
+        Volume updated = group.execute(new VolumeCommand.UpdateVolume(wide, 1)).volume();
         assertThat(updated.epoch()).isEqualTo(2);
         assertThat(updated.policy()).isEqualTo("replica-4");
         assertThat(updated.members())
@@ -374,55 +374,55 @@ class ClusterMapRulesTest {
     @Test
     void anOldImageOfEitherDiskLeavesTheSlotIncomplete() throws RefusedException {
         for (int disk : new int[] {1, 4}) {
-            group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), first().epoch()));
-            group.tell(new RegisterDisk(disk(disk), REPORTED));
+            group.execute(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), first().epoch()));
+            group.execute(new RegisterDisk(disk(disk), REPORTED));
             assertThat(first().members().getFirst().previousComplete()).isTrue();
-            group.tell(new RegisterDisk(disk(disk), REPORTED - 1));
+            group.execute(new RegisterDisk(disk(disk), REPORTED - 1));
             assertThat(first().members().getFirst().previousComplete()).isFalse();
             assertThat(first().members().getFirst().previous()).isNotNull();
             caughtUp(0);
-            group.tell(new VolumeCommand.UpdateVolume(volume(1, 1, 2, 3), first().epoch()));
+            group.execute(new VolumeCommand.UpdateVolume(volume(1, 1, 2, 3), first().epoch()));
             caughtUp(0);
         }
     }
 
     @Test
     void anImageFromBeforeAMemberCaughtUpIsAnOldOne() throws RefusedException {
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
-        group.tell(TestValues.memberCaughtUp(FIRST, 1, 1, marks(1), REPORTED + 20));
-        group.tell(new RegisterDisk(disk(2), REPORTED + 19));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
+        group.execute(TestValues.memberCaughtUp(FIRST, 1, 1, marks(1), REPORTED + 20));
+        group.execute(new RegisterDisk(disk(2), REPORTED + 19));
         assertThat(behind(1)).isEqualTo(Member.BEHIND_FROM_THE_START);
     }
 
     @Test
     void whoIsReplacedBeforeItIsFilledLeavesTheOneBeforeIt() throws RefusedException {
-        group.tell(new RegisterDisk(disk(5, 4), 1));
-        group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
-        group.tell(new VolumeCommand.UpdateVolume(volume(1, 5, 2, 3), 2));
+        group.execute(new RegisterDisk(disk(5, 4), 1));
+        group.execute(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
+        group.execute(new VolumeCommand.UpdateVolume(volume(1, 5, 2, 3), 2));
         assertThat(first().members().getFirst().previous()).isEqualTo(new Member.Location(node(1).id(), disk(1).id()));
         assertThat(first().members().getFirst().previousComplete())
                 .as("what disk 4 got is on neither")
                 .isFalse();
-        group.tell(new VolumeCommand.UpdateVolume(volume(1, 1, 2, 3), 3));
+        group.execute(new VolumeCommand.UpdateVolume(volume(1, 1, 2, 3), 3));
         assertThat(first().members().getFirst().previous()).isNull();
         assertThat(behind(0)).isEqualTo(Member.BEHIND_FROM_THE_START);
     }
 
     @Test
     void aMovingMemberThatHasMissedWritesIsRecordedFromVersionSixOn() throws RefusedException {
-        group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
+        group.execute(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
         MarkBehind missed = new MarkBehind(List.of(new MissedWrite(FIRST, 2, 0, 500)));
-        group.tell(missed);
+        group.execute(missed);
         assertThat(first().members().getFirst().missedWrites()).isFalse();
 
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        group.tell(missed);
+        group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        group.execute(missed);
         assertThat(first().members().getFirst().missedWrites()).isTrue();
         caughtUp(0);
         assertThat(first().members().getFirst().missedWrites()).isFalse();
 
-        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 2, 1, 500))));
-        group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 1, 3), 2));
+        group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 2, 1, 500))));
+        group.execute(new VolumeCommand.UpdateVolume(volume(1, 4, 1, 3), 2));
         assertThat(first().members().get(1).missedWrites())
                 .as("it was behind before it moved")
                 .isTrue();
@@ -431,11 +431,11 @@ class ClusterMapRulesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
     void aMovingMemberMayHaveMissedWritesAfterAStartOfEitherDisk(int started) throws RefusedException {
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
-        group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
+        group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        group.execute(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
         assertThat(first().members().getFirst().missedWrites()).isFalse();
 
-        group.tell(new RegisterDisk(disk(started), REPORTED));
+        group.execute(new RegisterDisk(disk(started), REPORTED));
 
         assertThat(first().members().getFirst().previousComplete()).isTrue();
         assertThat(first().members().getFirst().missedWrites()).isTrue();
@@ -444,18 +444,19 @@ class ClusterMapRulesTest {
     @Test
     void aWriteToMembersThatHaveChangedDoesNotCount() throws RefusedException {
         VolumeId gone = new VolumeId(77);
-        assertThat(group.tell(new MarkBehind(List.of(new MissedWrite(gone, 1, 0, 5), new MissedWrite(FIRST, 1, 2, 0))))
+        assertThat(group.execute(new MarkBehind(
+                                List.of(new MissedWrite(gone, 1, 0, 5), new MissedWrite(FIRST, 1, 2, 0))))
                         .stale())
                 .containsExactly(gone);
         assertThat(behind(2)).isEqualTo(1);
-        group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
+        group.execute(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
         long before = marks(1);
-        assertThat(group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 5))))
+        assertThat(group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 5))))
                         .stale())
                 .containsExactly(FIRST);
         assertThat(behind(1)).isZero();
         assertThat(marks(1)).isEqualTo(before);
-        assertThat(group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 2, 1, 5))))
+        assertThat(group.execute(new MarkBehind(List.of(new MissedWrite(FIRST, 2, 1, 5))))
                         .stale())
                 .isEmpty();
         assertThat(refusal(new MarkBehind(java.util.Collections.nCopies(
@@ -465,14 +466,14 @@ class ClusterMapRulesTest {
 
     @Test
     void aDiskThatStartsAgainComparesWhatIsRecentAndAnOldImageEverything() throws RefusedException {
-        group.tell(new RegisterDisk(disk(2), REPORTED));
+        group.execute(new RegisterDisk(disk(2), REPORTED));
         assertThat(behind(1)).isBetween(2L, group.nowMillis() - StateLimits.DISK_REPORT_MARGIN.toMillis());
-        group.tell(new NodeCommand.ReportDisk(disk(2).id(), Disk.State.HEALTHY, 1000, 900, REPORTED + 5));
-        group.tell(new RegisterDisk(disk(2), REPORTED + 4));
+        group.execute(new NodeCommand.ReportDisk(disk(2).id(), Disk.State.HEALTHY, 1000, 900, REPORTED + 5));
+        group.execute(new RegisterDisk(disk(2), REPORTED + 4));
         assertThat(behind(1)).isEqualTo(Member.BEHIND_FROM_THE_START);
         assertThat(behind(0)).isZero();
         caughtUp(1);
-        group.tell(new RegisterDisk(disk(2), REPORTED + 4));
+        group.execute(new RegisterDisk(disk(2), REPORTED + 4));
         assertThat(behind(1)).as("it goes on from there").isGreaterThan(Member.BEHIND_FROM_THE_START);
     }
 
@@ -487,7 +488,7 @@ class ClusterMapRulesTest {
     @Test
     void aTokenIsUsedByOneNode() throws RefusedException {
         long expires = group.nowMillis() + 60_000;
-        group.tell(new ClusterCommand.CreateToken("t", Node.Role.DATASERVER, hash(1), expires));
+        group.execute(new ClusterCommand.CreateToken("t", Node.Role.DATASERVER, hash(1), expires));
         NodeId node = node(1).id();
         for (SystemGroupCommand<?> bad : List.<SystemGroupCommand<?>>of(
                 new ClusterCommand.RedeemToken("u", hash(1), Node.Role.DATASERVER, node, hash(5)),
@@ -495,8 +496,8 @@ class ClusterMapRulesTest {
                 new ClusterCommand.RedeemToken("t", hash(1), Node.Role.METASERVER, node, hash(5)))) {
             assertThat(refusal(bad)).isEqualTo(Refusal.INVALID_TOKEN);
         }
-        group.tell(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, node, hash(5)));
-        group.tell(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, node, hash(5)));
+        group.execute(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, node, hash(5)));
+        group.execute(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, node, hash(5)));
         assertThat(refusal(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, node, hash(6))))
                 .isEqualTo(Refusal.INVALID_TOKEN);
         assertThat(refusal(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, node(2).id(), hash(5))))
@@ -504,7 +505,7 @@ class ClusterMapRulesTest {
         assertThat(group.ask(new ClusterQuery.ListTokens()).tokens())
                 .singleElement()
                 .satisfies(token -> assertThat(token.node()).isEqualTo(node));
-        group.tell(new ClusterCommand.DeleteToken("t"));
+        group.execute(new ClusterCommand.DeleteToken("t"));
         assertThat(refusal(new ClusterCommand.RedeemToken("t", hash(1), Node.Role.DATASERVER, node, hash(5))))
                 .isEqualTo(Refusal.INVALID_TOKEN);
     }
@@ -525,10 +526,10 @@ class ClusterMapRulesTest {
         ByteBuffer one = ByteBuffer.wrap(new byte[] {1});
         assertThat(TestGroup.refusal(() -> group.ask(new ClusterQuery.GetDocument("ca"))))
                 .isEqualTo(Refusal.NO_SUCH_DOCUMENT);
-        assertThat(group.tell(new ClusterCommand.SetDocument("ca", 0, one)).revision())
+        assertThat(group.execute(new ClusterCommand.SetDocument("ca", 0, one)).revision())
                 .isEqualTo(1);
         assertThat(refusal(new ClusterCommand.SetDocument("ca", 0, one))).isEqualTo(Refusal.STALE_EPOCH);
-        assertThat(group.tell(new ClusterCommand.SetDocument("ca", 1, ByteBuffer.wrap(new byte[] {2})))
+        assertThat(group.execute(new ClusterCommand.SetDocument("ca", 1, ByteBuffer.wrap(new byte[] {2})))
                         .revision())
                 .isEqualTo(2);
         assertThat(group.ask(new ClusterQuery.GetDocument("ca")).value().get(0)).isEqualTo((byte) 2);
@@ -539,13 +540,13 @@ class ClusterMapRulesTest {
 
     @Test
     void aReassignedDiskStaysThePreviousPlaceOfItsSlot() throws RefusedException {
-        group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
-        group.tell(new NodeCommand.SetNodeState(node(1).id(), Node.State.LOST));
-        group.tell(new RegisterNode(metaserver(1)));
+        group.execute(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
+        group.execute(new NodeCommand.SetNodeState(node(1).id(), Node.State.LOST));
+        group.execute(new RegisterNode(metaserver(1)));
         assertThat(refusal(
                         new NodeCommand.ReassignDisk(disk(1).id(), metaserver(1).id())))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        group.tell(new NodeCommand.ReassignDisk(disk(1).id(), node(2).id()));
+        group.execute(new NodeCommand.ReassignDisk(disk(1).id(), node(2).id()));
         Volume volume = map().volumes().get(FIRST);
         assertThat(volume.epoch()).isEqualTo(3);
         assertThat(volume.members().getFirst().previous()).isEqualTo(new Member.Location(node(2).id(), disk(1).id()));

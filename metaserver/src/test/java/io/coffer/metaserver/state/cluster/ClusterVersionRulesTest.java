@@ -21,8 +21,8 @@ class ClusterVersionRulesTest {
     void theVersionRisesForGood() throws Exception {
         try (TestGroup group = TestGroup.system(directory)) {
             assertThat(group.machine().version()).isEqualTo(KnownVersions.FIRST);
-            group.tell(new RaiseClusterVersion(2));
-            group.tell(new RaiseClusterVersion(1));
+            group.execute(new RaiseClusterVersion(2));
+            group.execute(new RaiseClusterVersion(1));
             assertThat(group.ask(new GetClusterId()).version()).isEqualTo(2);
             group.restart();
             assertThat(group.machine().version()).isEqualTo(2);
@@ -33,7 +33,7 @@ class ClusterVersionRulesTest {
     @Test
     void aBucketGroupHasItsOwn() throws Exception {
         try (TestGroup group = TestGroup.bucket(directory)) {
-            group.tell(new RaiseGroupVersion(2));
+            group.execute(new RaiseGroupVersion(2));
             assertThat(group.machine().version()).isEqualTo(2);
         }
     }
@@ -43,7 +43,7 @@ class ClusterVersionRulesTest {
     void aGroupStopsBeforeAVersionThatTheProgramDoesNotKnow() throws Exception {
         try (TestGroup group = TestGroup.bucket(directory)) {
             long applied = group.machine().applied().index();
-            assertThatThrownBy(() -> group.tell(new RaiseGroupVersion(KnownVersions.OWN.newest() + 1)))
+            assertThatThrownBy(() -> group.execute(new RaiseGroupVersion(KnownVersions.OWN.newest() + 1)))
                     .isInstanceOf(InvariantViolation.class)
                     .hasMessageContaining("run a newer release");
             assertThat(group.machine().applied().index()).isEqualTo(applied);

@@ -43,15 +43,15 @@ final class DepartureRulesTest {
     }
 
     private void start(int machine, String name) {
-        nodes(machine, name).forEach(node -> metadata.tell(new NodeCommand.RegisterNode(node)));
+        nodes(machine, name).forEach(node -> metadata.execute(new NodeCommand.RegisterNode(node)));
     }
 
     private void stop(int machine) {
-        nodes(machine, "").forEach(node -> metadata.tell(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN)));
+        nodes(machine, "").forEach(node -> metadata.execute(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN)));
     }
 
     private void depart(int machine, Departure departure) {
-        metadata.tell(new NodeCommand.SetDeparture(
+        metadata.execute(new NodeCommand.SetDeparture(
                 nodes(machine, "").stream().map(Node::id).toList(), departure));
     }
 
@@ -65,7 +65,7 @@ final class DepartureRulesTest {
 
     @BeforeEach
     void twoHosts() {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
         start(1, "a");
         start(2, "b");
     }
@@ -100,7 +100,7 @@ final class DepartureRulesTest {
 
         start(3, "c");
         assertThat(state(1)).containsExactly("a-M UP LEAVING draining", "a-D UP LEAVING draining");
-        assertThatThrownBy(() -> metadata.tell(
+        assertThatThrownBy(() -> metadata.execute(
                         new NodeCommand.SetNodeDraining(nodes(1, "").getFirst().id(), false)))
                 .hasStackTraceContaining("host undrain");
 
@@ -121,7 +121,7 @@ final class DepartureRulesTest {
     @Test
     void aHostWithoutADataserverSucceedsNoHostThatHasOne() {
         depart(1, Departure.AWAITING_SUCCESSOR);
-        metadata.tell(new NodeCommand.RegisterNode(nodes(3, "c").getFirst()));
+        metadata.execute(new NodeCommand.RegisterNode(nodes(3, "c").getFirst()));
         assertThat(state(1)).allMatch(node -> node.endsWith("AWAITING_SUCCESSOR"));
         start(3, "c");
         assertThat(state(1)).allMatch(node -> node.endsWith("LEAVING draining"));
@@ -166,21 +166,21 @@ final class DepartureRulesTest {
 
     @Test
     void onlyANodeThatWasRemovedInOrderMayDestroyItsKeys() {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_6));
+        metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_6));
         NodeId leaving = nodes(1, "").getFirst().id();
         NodeId dismissed = nodes(1, "").getLast().id();
-        metadata.tell(new NodeCommand.RemoveNode(leaving, true));
-        metadata.tell(new NodeCommand.RemoveNode(dismissed));
+        metadata.execute(new NodeCommand.RemoveNode(leaving, true));
+        metadata.execute(new NodeCommand.RemoveNode(dismissed));
 
         for (NodeId other : List.of(
                 dismissed, nodes(2, "").getFirst().id(), nodes(3, "").getFirst().id())) {
-            assertThatThrownBy(() -> metadata.tell(new NodeCommand.AcknowledgeRemoval(other, false)))
+            assertThatThrownBy(() -> metadata.execute(new NodeCommand.AcknowledgeRemoval(other, false)))
                     .hasStackTraceContaining("has not left with its host");
         }
-        metadata.tell(new NodeCommand.AcknowledgeRemoval(leaving, false));
+        metadata.execute(new NodeCommand.AcknowledgeRemoval(leaving, false));
         assertThat(metadata.map().removed().get(leaving).keysDestroyed()).isFalse();
-        metadata.tell(new NodeCommand.AcknowledgeRemoval(leaving, true));
-        metadata.tell(new NodeCommand.AcknowledgeRemoval(leaving, false));
+        metadata.execute(new NodeCommand.AcknowledgeRemoval(leaving, true));
+        metadata.execute(new NodeCommand.AcknowledgeRemoval(leaving, false));
         assertThat(metadata.map().removed().get(leaving).keysDestroyed()).isTrue();
     }
 

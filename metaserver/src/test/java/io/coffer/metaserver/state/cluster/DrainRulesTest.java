@@ -50,61 +50,61 @@ final class DrainRulesTest {
 
     @BeforeEach
     void twoNodes() {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+        metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
         for (int number = 1; number <= 2; number++) {
-            metadata.tell(new NodeCommand.RegisterNode(node(number)));
-            metadata.tell(new NodeCommand.RegisterDisk(disk(number), 0));
+            metadata.execute(new NodeCommand.RegisterNode(node(number)));
+            metadata.execute(new NodeCommand.RegisterDisk(disk(number), 0));
         }
     }
 
     @Test
     void aDrainOutlastsReportsRestartsAndAdoptions() {
         DiskId id = disk(1).id();
-        metadata.tell(new NodeCommand.SetDiskDraining(id, true));
-        metadata.tell(new NodeCommand.ReportDisk(id, Disk.State.HEALTHY, 1000, 800, 1));
-        metadata.tell(new NodeCommand.RegisterDisk(disk(1), 1));
-        metadata.tell(new NodeCommand.SetNodeState(node(1).id(), Node.State.DOWN));
-        metadata.tell(new NodeCommand.ReassignDisk(id, node(2).id()));
+        metadata.execute(new NodeCommand.SetDiskDraining(id, true));
+        metadata.execute(new NodeCommand.ReportDisk(id, Disk.State.HEALTHY, 1000, 800, 1));
+        metadata.execute(new NodeCommand.RegisterDisk(disk(1), 1));
+        metadata.execute(new NodeCommand.SetNodeState(node(1).id(), Node.State.DOWN));
+        metadata.execute(new NodeCommand.ReassignDisk(id, node(2).id()));
         assertThat(metadata.map().isDraining(id)).isTrue();
         assertThat(metadata.map().isDraining(disk(2).id())).isFalse();
 
-        metadata.tell(new NodeCommand.SetDiskDraining(id, false));
+        metadata.execute(new NodeCommand.SetDiskDraining(id, false));
         assertThat(metadata.map().isDraining(id)).isFalse();
     }
 
     @Test
     void aDrainingDiskGetsNoMemberButMayKeepOne() {
-        metadata.tell(new VolumeCommand.CreateVolume(volumeOn(1)));
-        metadata.tell(new NodeCommand.SetDiskDraining(disk(1).id(), true));
-        metadata.tell(new VolumeCommand.UpdateVolume(volumeOn(1), 1));
-        metadata.tell(new VolumeCommand.UpdateVolume(volumeOn(2), 2));
+        metadata.execute(new VolumeCommand.CreateVolume(volumeOn(1)));
+        metadata.execute(new NodeCommand.SetDiskDraining(disk(1).id(), true));
+        metadata.execute(new VolumeCommand.UpdateVolume(volumeOn(1), 1));
+        metadata.execute(new VolumeCommand.UpdateVolume(volumeOn(2), 2));
 
-        assertThatThrownBy(() -> metadata.tell(new VolumeCommand.UpdateVolume(volumeOn(1), 3)))
+        assertThatThrownBy(() -> metadata.execute(new VolumeCommand.UpdateVolume(volumeOn(1), 3)))
                 .hasStackTraceContaining("is being drained");
-        assertThatThrownBy(() -> metadata.tell(new VolumeCommand.CreateVolume(volumeOn(1))))
+        assertThatThrownBy(() -> metadata.execute(new VolumeCommand.CreateVolume(volumeOn(1))))
                 .hasStackTraceContaining("is being drained");
     }
 
     @Test
     void maintenanceOutlastsRestartsAndEndsWhenTheNodeIsLost() {
         NodeId id = node(1).id();
-        metadata.tell(SetNodeMaintenance.of(metadata.map(), id, 77));
-        metadata.tell(new NodeCommand.SetNodeState(id, Node.State.DOWN));
-        metadata.tell(new NodeCommand.RegisterNode(node(1)));
+        metadata.execute(SetNodeMaintenance.of(metadata.map(), id, 77));
+        metadata.execute(new NodeCommand.SetNodeState(id, Node.State.DOWN));
+        metadata.execute(new NodeCommand.RegisterNode(node(1)));
         assertThat(metadata.map().nodes().get(id).maintenanceUntilMillis()).isEqualTo(77);
 
-        metadata.tell(new NodeCommand.SetNodeState(id, Node.State.LOST));
+        metadata.execute(new NodeCommand.SetNodeState(id, Node.State.LOST));
         assertThat(metadata.map().nodes().get(id).isInMaintenance()).isFalse();
-        assertThatThrownBy(() -> metadata.tell(SetNodeMaintenance.of(metadata.map(), id, 77)))
+        assertThatThrownBy(() -> metadata.execute(SetNodeMaintenance.of(metadata.map(), id, 77)))
                 .hasStackTraceContaining("counts as lost already");
     }
 
     @Test
     void ofTwoMaintenancesThatWereCheckedAgainstOneMapTheSecondIsRefused() {
         ClusterMap known = metadata.map();
-        metadata.tell(SetNodeMaintenance.of(known, node(1).id(), 77));
-        assertThatThrownBy(() -> metadata.tell(SetNodeMaintenance.of(known, node(2).id(), 77)))
+        metadata.execute(SetNodeMaintenance.of(known, node(1).id(), 77));
+        assertThatThrownBy(() -> metadata.execute(SetNodeMaintenance.of(known, node(2).id(), 77)))
                 .hasStackTraceContaining("has changed");
-        metadata.tell(SetNodeMaintenance.of(metadata.map(), node(2).id(), 77));
+        metadata.execute(SetNodeMaintenance.of(metadata.map(), node(2).id(), 77));
     }
 }

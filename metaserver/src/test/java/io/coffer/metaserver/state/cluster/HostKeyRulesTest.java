@@ -28,24 +28,24 @@ final class HostKeyRulesTest {
 
     private NodeId host(int number) {
         Node node = new Node(new NodeId(new UUID(1, number)), "site/rack/host" + number, "host:1");
-        metadata.tell(new NodeCommand.RegisterNode(node));
+        metadata.execute(new NodeCommand.RegisterNode(node));
         key("root@host" + number, AccessKey.hostKeyOf(node.id()));
         return node.id();
     }
 
     private void key(String id, String description) {
-        metadata.tell(new AccountCommand.CreateAccessKey(id, ROOT, ByteBuffer.allocate(8), description));
+        metadata.execute(new AccountCommand.CreateAccessKey(id, ROOT, ByteBuffer.allocate(8), description));
     }
 
     @Test
     void theRemovalOfANodeDeletesOnlyTheKeyOfItsHost() {
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
-        metadata.tell(new AccountCommand.CreateAccount(ROOT, "canonical", "root", "", true, ""));
+        metadata.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_4));
+        metadata.execute(new AccountCommand.CreateAccount(ROOT, "canonical", "root", "", true, ""));
         NodeId first = host(1);
         host(2);
         key("root@example.com", "imported");
 
-        metadata.tell(new NodeCommand.RemoveNode(first));
+        metadata.execute(new NodeCommand.RemoveNode(first));
 
         assertThat(metadata.ask(new AccountQuery.ListAccessKeys(ROOT)).keys())
                 .extracting(AccessKey::accessKey)

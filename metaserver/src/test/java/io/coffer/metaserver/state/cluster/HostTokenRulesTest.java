@@ -37,7 +37,7 @@ final class HostTokenRulesTest {
     void found() throws RefusedException {
         group = TestGroup.system(directory);
         register(1);
-        group.tell(new CreateToken(
+        group.execute(new CreateToken(
                 "line",
                 METASERVER,
                 hash(1),
@@ -59,40 +59,40 @@ final class HostTokenRulesTest {
     }
 
     private void register(int number) throws RefusedException {
-        group.tell(new RegisterNode(
+        group.execute(new RegisterNode(
                 new Node(id(number), METASERVER, "m" + number, "s/r/h", "h:1", "h:2", Node.State.UP, false)));
     }
 
     private Node.Role exchange(String host) throws RefusedException {
-        return group.tell(new ExchangeToken("line", hash(1), host, hash(2), GATEWAY, true))
+        return group.execute(new ExchangeToken("line", hash(1), host, hash(2), GATEWAY, true))
                 .tokens()
                 .getFirst()
                 .role();
     }
 
     private void assertRefused(SystemGroupCommand<?> command, Refusal refusal) {
-        assertThat(TestGroup.refusal(() -> group.tell(command))).isEqualTo(refusal);
+        assertThat(TestGroup.refusal(() -> group.execute(command))).isEqualTo(refusal);
     }
 
     @Test
     void fiveHostsGetAMetaserverAtWhateverStepOfTheirJoinTheOthersAre() throws RefusedException {
         assertThat(exchange("registered")).isEqualTo(METASERVER);
-        group.tell(new RedeemToken("registered", hash(2), METASERVER, id(2), hash(3)));
+        group.execute(new RedeemToken("registered", hash(2), METASERVER, id(2), hash(3)));
         register(2);
         assertThat(exchange("redeemed")).isEqualTo(METASERVER);
-        group.tell(new RedeemToken("redeemed", hash(2), METASERVER, id(3), hash(3)));
+        group.execute(new RedeemToken("redeemed", hash(2), METASERVER, id(3), hash(3)));
         assertThat(exchange("fourth")).isEqualTo(METASERVER);
         assertThat(exchange("fifth")).isEqualTo(METASERVER);
 
         assertThat(exchange("sixth")).isEqualTo(GATEWAY);
         assertThat(exchange("fifth")).isEqualTo(METASERVER);
-        group.tell(new RemoveNode(id(2)));
+        group.execute(new RemoveNode(id(2)));
         assertThat(exchange("seventh")).isEqualTo(METASERVER);
     }
 
     @Test
     void aHostTokenIsOnlyExchangedAndOnlyWithItsSecret() throws RefusedException {
-        group.tell(new CreateToken("single", GATEWAY, hash(1), group.nowMillis() + 60_000));
+        group.execute(new CreateToken("single", GATEWAY, hash(1), group.nowMillis() + 60_000));
 
         assertRefused(new RedeemToken("line", hash(1), METASERVER, id(2), hash(3)), Refusal.INVALID_TOKEN);
         assertRefused(new ExchangeToken("line", hash(9), "host", hash(2), GATEWAY, true), Refusal.INVALID_TOKEN);
@@ -103,15 +103,15 @@ final class HostTokenRulesTest {
     @Test
     void noExchangedTokenOutlivesItsHostToken() throws RefusedException {
         long expires = group.nowMillis() + 60_000;
-        group.tell(new CreateToken("short", METASERVER, hash(1), expires, true));
-        assertThat(group.tell(new ExchangeToken("short", hash(1), "a", hash(2), GATEWAY, false))
+        group.execute(new CreateToken("short", METASERVER, hash(1), expires, true));
+        assertThat(group.execute(new ExchangeToken("short", hash(1), "a", hash(2), GATEWAY, false))
                         .tokens()
                         .getFirst()
                         .expiresMillis())
                 .isEqualTo(expires);
         exchange("b");
 
-        group.tell(new DeleteToken("line"));
+        group.execute(new DeleteToken("line"));
 
         assertThat(group.ask(new ClusterQuery.ListTokens()).tokens())
                 .extracting(JoinToken::id)

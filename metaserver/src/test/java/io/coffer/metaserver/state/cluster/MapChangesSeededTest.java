@@ -135,9 +135,9 @@ final class MapChangesSeededTest implements MapListener {
                 Volume.State.OPEN,
                 List.of(new Member(node.id(), disk.id()))));
         try (TestGroup group = TestGroup.system(directory, this)) {
-            group.tell(new NodeCommand.RegisterNode(node));
-            group.tell(new NodeCommand.RegisterDisk(disk, 1));
-            group.tell(create);
+            group.execute(new NodeCommand.RegisterNode(node));
+            group.execute(new NodeCommand.RegisterDisk(disk, 1));
+            group.execute(create);
             group.restart();
             group.apply(TestBatches.of(
                     group.nowMillis() * 1000,
@@ -148,7 +148,7 @@ final class MapChangesSeededTest implements MapListener {
             assertThat(readRows(group).volumesBehind()).hasSize(2);
 
             ClusterMap before = group.ask(new GetClusterMap()).map();
-            group.tell(new NodeCommand.ReportDisk(disk.id(), Disk.State.HEALTHY, 100, 50, 2));
+            group.execute(new NodeCommand.ReportDisk(disk.id(), Disk.State.HEALTHY, 100, 50, 2));
             assertThat(group.ask(new GetClusterMap()).map().volumes()).isSameAs(before.volumes());
         }
     }

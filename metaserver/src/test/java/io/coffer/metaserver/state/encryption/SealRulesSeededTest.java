@@ -102,7 +102,7 @@ class SealRulesSeededTest {
     /** Passes, with others at work in between, until one is clean. */
     private void pass() throws RefusedException {
         SealTable[] order = SealTable.values();
-        long moved = group.tell(new RenewSeals(KEY, 2, List.of())).moved();
+        long moved = group.execute(new RenewSeals(KEY, 2, List.of())).moved();
         int table = 0;
         int found = 0;
         ByteBuffer after = NOTHING;
@@ -145,7 +145,7 @@ class SealRulesSeededTest {
                                     seal, seal(2, seal.bytes().getInt(86))))
                             .toList()));
         }
-        group.tell(new RenewSeals(KEY, 2, renewals));
+        group.execute(new RenewSeals(KEY, 2, renewals));
     }
 
     private List<SealedRow> left() throws RefusedException {
@@ -181,7 +181,7 @@ class SealRulesSeededTest {
                 case 8 -> part(version);
                 default -> complete();
             };
-            group.tell(command);
+            group.execute(command);
         } catch (RefusedException e) {
             assertThat(e.refusal()).isNotEqualTo(Refusal.WRONG_PARTITION);
         }
@@ -277,7 +277,7 @@ class SealRulesSeededTest {
         if (uploads.isEmpty() || random.nextInt(3) == 0) {
             UploadId upload = group.upload();
             uploads.add(upload);
-            group.tell(new UploadCommand.CreateUpload(
+            group.execute(new UploadCommand.CreateUpload(
                     PARTITION,
                     "u",
                     upload,

@@ -105,7 +105,7 @@ class SealRulesTest {
     }
 
     private PutReply put(String key, Seal... seals) throws RefusedException {
-        return group.tell(putCommand(key, seals));
+        return group.execute(putCommand(key, seals));
     }
 
     private ObjectCommand.PutObject putCommand(String key, Seal... seals) {
@@ -134,7 +134,7 @@ class SealRulesTest {
     }
 
     private long fence(int below) throws RefusedException {
-        return group.tell(new RenewSeals(KEY, below, List.of())).moved();
+        return group.execute(new RenewSeals(KEY, below, List.of())).moved();
     }
 
     private List<Seal> seals(String key) throws RefusedException {
@@ -154,7 +154,7 @@ class SealRulesTest {
         assertThat(row.seals()).containsExactly(seal(KEY, 1, 0), seal(KEY, 1, 1));
         assertThat(row.encryption()).isEqualTo(Encryption.STORE_KEY);
 
-        assertThat(group.tell(renew(SealTable.OBJECTS, row, seal(KEY, 1, 1), seal(KEY, 2, 1))))
+        assertThat(group.execute(renew(SealTable.OBJECTS, row, seal(KEY, 1, 1), seal(KEY, 2, 1))))
                 .isEqualTo(new SealsReply(1, 0));
         ObjectReply after = group.get("k");
         assertThat(after.version()).isEqualTo(before.version());
@@ -173,16 +173,16 @@ class SealRulesTest {
         fence(2);
         List<String> rows = group.rows("requests");
         SealedRow row = find(SealTable.OBJECTS, 2).rows().getFirst();
-        assertThat(group.tell(renew(SealTable.OBJECTS, row, seal(KEY, 1, 6), seal(KEY, 2, 6)))
+        assertThat(group.execute(renew(SealTable.OBJECTS, row, seal(KEY, 1, 6), seal(KEY, 2, 6)))
                         .replaced())
                 .isZero();
-        assertThat(group.tell(renew(SealTable.VERSIONS, row, seal(KEY, 1, 7), seal(KEY, 2, 7)))
+        assertThat(group.execute(renew(SealTable.VERSIONS, row, seal(KEY, 1, 7), seal(KEY, 2, 7)))
                         .replaced())
                 .isZero();
-        assertThat(group.tell(renew(SealTable.PARTS, row, seal(KEY, 1, 7), seal(KEY, 2, 7)))
+        assertThat(group.execute(renew(SealTable.PARTS, row, seal(KEY, 1, 7), seal(KEY, 2, 7)))
                         .replaced())
                 .isZero();
-        assertThat(group.tell(renew(SealTable.PIECES, row, seal(KEY, 1, 7), seal(KEY, 2, 7)))
+        assertThat(group.execute(renew(SealTable.PIECES, row, seal(KEY, 1, 7), seal(KEY, 2, 7)))
                         .replaced())
                 .isZero();
         assertThat(group.rows("requests")).isEqualTo(rows);
@@ -193,23 +193,23 @@ class SealRulesTest {
         put("k", seal(KEY, 1, 0), seal(OTHER, 1, 0), seal(KEY, 2, 0));
         SealedRow row = find(SealTable.OBJECTS, 2).rows().getFirst();
         List<Seal> before = seals("k");
-        assertThat(refusal(() -> group.tell(renew(SealTable.OBJECTS, row, seal(OTHER, 1, 0), seal(KEY, 2, 0)))))
+        assertThat(refusal(() -> group.execute(renew(SealTable.OBJECTS, row, seal(OTHER, 1, 0), seal(KEY, 2, 0)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(refusal(() -> group.tell(renew(SealTable.OBJECTS, row, seal(KEY, 1, 0), seal(OTHER, 2, 0)))))
+        assertThat(refusal(() -> group.execute(renew(SealTable.OBJECTS, row, seal(KEY, 1, 0), seal(OTHER, 2, 0)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(refusal(() -> group.tell(renew(SealTable.OBJECTS, row, seal(KEY, 2, 0), seal(KEY, 3, 0)))))
+        assertThat(refusal(() -> group.execute(renew(SealTable.OBJECTS, row, seal(KEY, 2, 0), seal(KEY, 3, 0)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(refusal(() -> group.tell(renew(SealTable.OBJECTS, row, seal(KEY, 1, 0), Seal.NONE))))
+        assertThat(refusal(() -> group.execute(renew(SealTable.OBJECTS, row, seal(KEY, 1, 0), Seal.NONE))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(refusal(() -> group.tell(renew(SealTable.OBJECTS, row, seal(KEY, 1, 0), seal(KEY, 1, 1)))))
+        assertThat(refusal(() -> group.execute(renew(SealTable.OBJECTS, row, seal(KEY, 1, 0), seal(KEY, 1, 1)))))
                 .isEqualTo(Refusal.SEAL_TOO_OLD);
-        assertThat(refusal(() -> group.tell(renew(SealTable.UPLOADS, row, seal(KEY, 1, 0), seal(KEY, 2, 0)))))
+        assertThat(refusal(() -> group.execute(renew(SealTable.UPLOADS, row, seal(KEY, 1, 0), seal(KEY, 2, 0)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
         List<SealRenewal.Pair> pairs = new ArrayList<>();
         for (int run = 0; run <= RenewSeals.MAX_RENEWALS; run++) {
             pairs.add(new SealRenewal.Pair(seal(KEY, 1, run), seal(KEY, 2, run)));
         }
-        assertThat(refusal(() -> group.tell(
+        assertThat(refusal(() -> group.execute(
                         new RenewSeals(KEY, 2, List.of(new SealRenewal(SealTable.OBJECTS, row.row(), pairs))))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(refusal(() -> fence(0))).isEqualTo(Refusal.INVALID_ARGUMENT);
@@ -220,7 +220,7 @@ class SealRulesTest {
     void everyTableThatHasSealsIsRenewed() throws RefusedException {
         put("noncurrent", seal(KEY, 1, 0));
         put("noncurrent", seal(KEY, 1, 0));
-        group.tell(put(
+        group.execute(put(
                 "inline",
                 new Payload.Inline(ByteBuffer.wrap(new byte[30]), seal(KEY, 1, 0)),
                 14,
@@ -231,13 +231,13 @@ class SealRulesTest {
         int replaced = 0;
         for (SealTable table : SealTable.values()) {
             for (SealedRow row : find(table, 2).rows()) {
-                replaced += group.tell(renew(table, row, seal(KEY, 1, 0), seal(KEY, 2, 0)))
+                replaced += group.execute(renew(table, row, seal(KEY, 1, 0), seal(KEY, 2, 0)))
                         .replaced();
             }
         }
         assertThat(replaced).isEqualTo(7); // the first piece of the appended object is a version too
         assertThat(findAll(2)).isEmpty();
-        group.tell(new UploadCommand.CompleteUpload(
+        group.execute(new UploadCommand.CompleteUpload(
                 PARTITION,
                 "part",
                 upload,
@@ -254,9 +254,9 @@ class SealRulesTest {
 
     private UploadId upload(String key, Encryption encryption) throws RefusedException {
         UploadId upload = group.upload();
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION, key, upload, OWNER, OWNER, ObjectAttributes.EMPTY.withEncryption(encryption), null, null));
-        group.tell(part(key, upload));
+        group.execute(part(key, upload));
         return upload;
     }
 
@@ -273,7 +273,7 @@ class SealRulesTest {
     }
 
     private void append(String key, long offset) throws RefusedException {
-        group.tell(appendCommand(key, offset));
+        group.execute(appendCommand(key, offset));
     }
 
     private ObjectCommand.AppendObject appendCommand(String key, long offset) {
@@ -295,18 +295,18 @@ class SealRulesTest {
     @Test
     void noEarlierSealComesInOnceTheFenceIsSet() throws RefusedException {
         UploadId upload = group.upload();
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION, "u", upload, OWNER, OWNER, ObjectAttributes.EMPTY, null, null));
         fence(2);
         assertThat(refusal(() -> put("k", seal(KEY, 1, 0)))).isEqualTo(Refusal.SEAL_TOO_OLD);
         assertThat(refusal(() -> put("k", seal(KEY, 2, 0), seal(KEY, 1, 0)))).isEqualTo(Refusal.SEAL_TOO_OLD);
-        assertThat(refusal(() -> group.tell(put(
+        assertThat(refusal(() -> group.execute(put(
                         "k",
                         new Payload.Inline(ByteBuffer.wrap(new byte[30]), seal(KEY, 1, 0)),
                         14,
                         Encryption.STORE_KEY))))
                 .isEqualTo(Refusal.SEAL_TOO_OLD);
-        assertThat(refusal(() -> group.tell(part("u", upload)))).isEqualTo(Refusal.SEAL_TOO_OLD);
+        assertThat(refusal(() -> group.execute(part("u", upload)))).isEqualTo(Refusal.SEAL_TOO_OLD);
         assertThat(refusal(() -> append("k", 0))).isEqualTo(Refusal.SEAL_TOO_OLD);
         put("k", seal(KEY, 2, 0), seal(OTHER, 1, 0), Seal.NONE);
         fence(1);
@@ -319,7 +319,7 @@ class SealRulesTest {
         put("other", seal(KEY, 2, 0));
         assertThat(fence(2)).isZero();
         // To another key, and behind a delete marker.
-        group.tell(new ObjectCommand.RenameObject(
+        group.execute(new ObjectCommand.RenameObject(
                 PARTITION,
                 "source",
                 source.version(),
@@ -334,16 +334,16 @@ class SealRulesTest {
         PutReply newest = put("a", seal(KEY, 2, 0));
         assertThat(fence(2)).isEqualTo(6);
         // The newest again.
-        group.tell(TestGroup.delete("a", new VersionSelector.Exact(newest.version()), Versioning.ENABLED));
+        group.execute(TestGroup.delete("a", new VersionSelector.Exact(newest.version()), Versioning.ENABLED));
         assertThat(fence(2)).isEqualTo(8);
         // Into a copy, and into a chain's pieces.
-        group.tell(put(
+        group.execute(put(
                 "copy",
                 new Payload.Shared(PARTITION, "a", group.get("a").version().version(), 0, StateLimits.MIN_PART_BYTES),
                 StateLimits.MIN_PART_BYTES,
                 Encryption.STORE_KEY));
         assertThat(fence(2)).isEqualTo(9);
-        group.tell(new ObjectCommand.ComposeObject(
+        group.execute(new ObjectCommand.ComposeObject(
                 PARTITION,
                 "composed",
                 OWNER,
@@ -392,7 +392,7 @@ class SealRulesTest {
                                 KEY, 2, SealTable.PARTS, contents.getFirst().prefix(), NOTHING, 1000))
                         .rows())
                 .hasSize(1);
-        group.tell(new UploadCommand.CompleteUpload(
+        group.execute(new UploadCommand.CompleteUpload(
                 PARTITION,
                 "u",
                 upload,
@@ -404,7 +404,7 @@ class SealRulesTest {
         assertThat(find(SealTable.UPLOADS, 2).contents()).isEmpty();
         assertThat(find(SealTable.OBJECTS, 2).contents()).isEqualTo(contents);
 
-        group.tell(new ObjectCommand.ComposeObject(
+        group.execute(new ObjectCommand.ComposeObject(
                 PARTITION,
                 "composed",
                 OWNER,
@@ -425,12 +425,12 @@ class SealRulesTest {
 
     @Test
     void aLockIsNoHindrance() throws RefusedException {
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 TestGroup.BUCKET,
                 PARTITION.partition(),
                 new PartitionSettings(Versioning.ENABLED, new ObjectLock(true, null), 1)));
         VersionLock lock = new VersionLock(RetentionMode.COMPLIANCE, group.nowMillis() + 1_000_000, true);
-        group.tell(new ObjectCommand.PutObject(
+        group.execute(new ObjectCommand.PutObject(
                 PARTITION,
                 "k",
                 OWNER,
@@ -442,7 +442,7 @@ class SealRulesTest {
                 WriteCondition.NONE,
                 Versioning.ENABLED));
         SealedRow row = find(SealTable.OBJECTS, 2).rows().getFirst();
-        assertThat(group.tell(renew(SealTable.OBJECTS, row, seal(KEY, 1, 0), seal(KEY, 2, 0)))
+        assertThat(group.execute(renew(SealTable.OBJECTS, row, seal(KEY, 1, 0), seal(KEY, 2, 0)))
                         .replaced())
                 .isEqualTo(1);
         assertThat(group.get("k").version().attributes().lock()).isEqualTo(lock);

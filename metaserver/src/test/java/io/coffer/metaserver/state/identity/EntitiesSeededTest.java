@@ -145,15 +145,15 @@ final class EntitiesSeededTest {
     void theRulesAgreeWithTheModel(@TempDir(factory = MemoryTempDirFactory.class) Path directory)
             throws RefusedException {
         try (TestGroup group = TestGroup.system(directory)) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
+            group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
             for (AccountId account : ACCOUNTS) {
-                group.tell(new AccountCommand.CreateAccount(account, "c" + account, "n" + account, "", false));
+                group.execute(new AccountCommand.CreateAccount(account, "c" + account, "n" + account, "", false));
             }
             for (int step = 0; step < 3000; step++) {
                 Entity entity = entity();
                 long revision = entity.info().revision();
                 boolean puts = random.nextInt(4) > 0;
-                assertThat(TestGroup.refusal(() -> group.tell(
+                assertThat(TestGroup.refusal(() -> group.execute(
                                 puts
                                         ? new IdentityCommand.PutEntity(entity)
                                         : new IdentityCommand.DeleteEntity(entity.id(), revision, false))))
@@ -166,15 +166,15 @@ final class EntitiesSeededTest {
             }
             for (AccountId account : ACCOUNTS) {
                 if (of(account).findAny().isPresent()) {
-                    assertThat(TestGroup.refusal(() -> group.tell(new AccountCommand.DeleteAccount(account))))
+                    assertThat(TestGroup.refusal(() -> group.execute(new AccountCommand.DeleteAccount(account))))
                             .isEqualTo(Refusal.ENTITY_IN_USE);
                 }
                 for (Entity entity :
                         of(account).sorted(Comparator.comparing(Entity::kind)).toList()) {
-                    group.tell(new IdentityCommand.DeleteEntity(
+                    group.execute(new IdentityCommand.DeleteEntity(
                             entity.id(), entity.info().revision(), false));
                 }
-                group.tell(new AccountCommand.DeleteAccount(account));
+                group.execute(new AccountCommand.DeleteAccount(account));
             }
             assertThat(IdentityRowsFormatTest.rows(group))
                     .as("only the log of changes stays; seed %s", seed)

@@ -86,9 +86,9 @@ final class IdentityRowsFormatTest {
     @Test
     void everyRowHasItsBytes(@TempDir(factory = MemoryTempDirFactory.class) Path directory) throws RefusedException {
         try (TestGroup group = TestGroup.system(directory)) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
-            group.tell(new IdentityCommand.PutTenant(new Tenant("t", "d", true, 1), true));
-            group.tell(new AccountCommand.CreateAccount(ACCOUNT, "c", "n", "", false, "t"));
+            group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
+            group.execute(new IdentityCommand.PutTenant(new Tenant("t", "d", true, 1), true));
+            group.execute(new AccountCommand.CreateAccount(ACCOUNT, "c", "n", "", false, "t"));
             Permissions permissions = new Permissions(Map.of("i", "{}"), List.of("builtin:readonly"), "ANPA1");
             for (Entity entity : List.of(
                     new ManagedPolicy(info("ANPA1"), "{}"),
@@ -105,7 +105,7 @@ final class IdentityRowsFormatTest {
                             OperatorRole.TENANT_ADMIN,
                             5,
                             List.of()))) {
-                group.tell(new IdentityCommand.PutEntity(entity));
+                group.execute(new IdentityCommand.PutEntity(entity));
             }
             AccessKey key = new AccessKey(
                     "K",
@@ -119,8 +119,8 @@ final class IdentityRowsFormatTest {
                     "{}",
                     3,
                     new AccessKey.Rotation(4, ByteBuffer.wrap(new byte[] {5}), 6));
-            group.tell(new IdentityCommand.ReplaceAccessKey(null, key, 0, 0));
-            group.tell(new IdentityCommand.NoteKeyUses(List.of(new KeyUse("K", 1, "a", "s3"))));
+            group.execute(new IdentityCommand.ReplaceAccessKey(null, key, 0, 0));
+            group.execute(new IdentityCommand.NoteKeyUses(List.of(new KeyUse("K", 1, "a", "s3"))));
             assertThat(rows(group)
                             .filter(row -> !row.startsWith("ACCOUNTS a"))
                             .collect(Collectors.joining("\n", "", "\n")))

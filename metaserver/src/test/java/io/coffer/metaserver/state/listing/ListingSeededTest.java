@@ -87,7 +87,7 @@ class ListingSeededTest {
     void pagesAreWhatTheModelSays(@TempDir Path directory) throws RefusedException {
         try (TestGroup group = TestGroup.bucket(directory)) {
             for (Part part : parts) {
-                group.tell(TestValues.openPartition(
+                group.execute(TestValues.openPartition(
                         TestGroup.BUCKET,
                         new Partition(new PartitionId(part.id()), part.start(), part.end(), new GroupId(1), 1)));
             }
@@ -116,14 +116,14 @@ class ListingSeededTest {
         for (int i = 0; i < 2 * STEPS; i++) {
             String key = start + i;
             for (int version = 0; version < 2; version++) {
-                group.tell(TestGroup.put(key, "x", WriteCondition.NONE, Versioning.ENABLED));
+                group.execute(TestGroup.put(key, "x", WriteCondition.NONE, Versioning.ENABLED));
             }
             UploadId upload = group.upload();
-            group.tell(createUpload(key, upload));
-            group.tell(new UploadCommand.AbortUpload(TestGroup.PARTITION, key, upload));
+            group.execute(createUpload(key, upload));
+            group.execute(new UploadCommand.AbortUpload(TestGroup.PARTITION, key, upload));
             for (int version = 0; version < 2; version++) {
                 VersionId newest = group.get(key).version().version();
-                group.tell(TestGroup.delete(key, new VersionSelector.Exact(newest), Versioning.ENABLED));
+                group.execute(TestGroup.delete(key, new VersionSelector.Exact(newest), Versioning.ENABLED));
             }
         }
     }
@@ -152,31 +152,31 @@ class ListingSeededTest {
         List<ListingModel.Version> versions = model.versions(key);
         switch (random.nextInt(8)) {
             case 0, 1, 2, 3 -> {
-                PutReply reply = group.tell(TestGroup.put(key, "x", WriteCondition.NONE, versioning));
+                PutReply reply = group.execute(TestGroup.put(key, "x", WriteCondition.NONE, versioning));
                 model.put(key, reply.version(), versioning);
             }
             case 4 -> {
                 // History is never deleted unasked, whatever the bucket's state.
-                DeleteReply reply = group.tell(TestGroup.delete(key, null, versioning));
+                DeleteReply reply = group.execute(TestGroup.delete(key, null, versioning));
                 model.delete(key, versioning, reply.version());
             }
             case 5 -> {
                 if (!versions.isEmpty()) {
                     VersionId id = pick(versions).id();
-                    group.tell(TestGroup.delete(key, new VersionSelector.Exact(id), versioning));
+                    group.execute(TestGroup.delete(key, new VersionSelector.Exact(id), versioning));
                     model.deleteVersion(key, id);
                     gone.add(new Line(key, ListingModel.rank(id), ""));
                 }
             }
             case 6 -> {
                 UploadId upload = group.upload();
-                group.tell(createUpload(key, upload));
+                group.execute(createUpload(key, upload));
                 model.addUpload(key, upload);
             }
             default -> {
                 if (!model.uploads(key).isEmpty()) {
                     UploadId upload = pick(List.copyOf(model.uploads(key)));
-                    group.tell(new UploadCommand.AbortUpload(TestGroup.PARTITION, key, upload));
+                    group.execute(new UploadCommand.AbortUpload(TestGroup.PARTITION, key, upload));
                     model.removeUpload(key, upload);
                 }
             }

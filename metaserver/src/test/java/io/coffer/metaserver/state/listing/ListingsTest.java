@@ -53,7 +53,7 @@ class ListingsTest {
     @BeforeEach
     void open() throws RefusedException {
         group = TestGroup.bucket(directory);
-        group.tell(TestValues.openPartition(
+        group.execute(TestValues.openPartition(
                 MIDDLE.bucket(), new Partition(MIDDLE.partition(), "m", "t", new GroupId(1), MIDDLE.epoch())));
     }
 
@@ -79,7 +79,7 @@ class ListingsTest {
     void anObjectIsShownWithItsStorageClassAlone() throws RefusedException {
         ObjectAttributes attributes = new ObjectAttributes(
                 Map.of("x-amz-storage-class", "STANDARD_IA", "content-type", "text/plain"), Map.of("a", "b"));
-        PutReply put = group.tell(new ObjectCommand.PutObject(
+        PutReply put = group.execute(new ObjectCommand.PutObject(
                 PARTITION,
                 "key",
                 TestGroup.OWNER,
@@ -117,9 +117,9 @@ class ListingsTest {
     @Test
     void bucketsOfOneGroupDontMix() throws RefusedException {
         PartitionRef neighbour = new PartitionRef(new BucketId(8), new PartitionId(9), 1);
-        group.tell(TestValues.openPartition(
+        group.execute(TestValues.openPartition(
                 neighbour.bucket(), new Partition(neighbour.partition(), "", "", new GroupId(1), 1)));
-        group.tell(TestGroup.put("here", ""));
+        group.execute(TestGroup.put("here", ""));
         assertThat(keys(all(neighbour))).isEmpty();
         assertThat(keys(all(PARTITION))).containsExactly("here");
     }
@@ -127,8 +127,8 @@ class ListingsTest {
     @Test
     void aPartitionShowsItsKeysAlone() throws RefusedException {
         for (String key : List.of("a", "l/z", "m", "n/1", "s", "t", "z")) {
-            group.tell(TestGroup.put(key, ""));
-            group.tell(createUpload(key, group.upload()));
+            group.execute(TestGroup.put(key, ""));
+            group.execute(createUpload(key, group.upload()));
         }
         assertThat(keys(all(MIDDLE))).containsExactly("m", "n/1", "s");
         assertThat(keys(TestValues.listObjects(MIDDLE, "", "/", "a", 10))).containsExactly("m", "n/", "s");
@@ -154,9 +154,9 @@ class ListingsTest {
 
     @Test
     void aKeyBehindADeleteMarkerIsNoObject() throws RefusedException {
-        group.tell(TestGroup.put("a", "1", WriteCondition.NONE, Versioning.ENABLED));
-        group.tell(TestGroup.put("b", "1", WriteCondition.NONE, Versioning.ENABLED));
-        group.tell(TestGroup.delete("a", null, Versioning.ENABLED));
+        group.execute(TestGroup.put("a", "1", WriteCondition.NONE, Versioning.ENABLED));
+        group.execute(TestGroup.put("b", "1", WriteCondition.NONE, Versioning.ENABLED));
+        group.execute(TestGroup.delete("a", null, Versioning.ENABLED));
         assertThat(keys(all(PARTITION))).containsExactly("b");
         assertThat(group.ask(TestValues.listObjects(PARTITION, "", "", "", 1)).truncated())
                 .isFalse();
@@ -168,7 +168,7 @@ class ListingsTest {
         UploadId first = new UploadId(group.nowMillis() << 16 | 5, 2);
         UploadId third = new UploadId(group.nowMillis() + 1 << 16, -1);
         for (UploadId upload : List.of(third, second, first)) {
-            group.tell(createUpload("k", upload));
+            group.execute(createUpload("k", upload));
         }
         List<Upload> uploads = group.ask(TestValues.listUploads(PARTITION, "", "", "", null, 10)).entries().stream()
                 .map(entry -> ((Entry.Item<Upload>) entry).value())
@@ -189,11 +189,11 @@ class ListingsTest {
     @Test
     void uploadsThatWereAbortedWithTheirPartitionStayAway() throws RefusedException {
         UploadId old = group.upload();
-        group.tell(createUpload("a/1", old));
-        group.tell(new PartitionCommand.ClosePartition(PARTITION.bucket(), PARTITION.partition()));
+        group.execute(createUpload("a/1", old));
+        group.execute(new PartitionCommand.ClosePartition(PARTITION.bucket(), PARTITION.partition()));
         assertRefused(Refusal.NO_SUCH_BUCKET, group, TestValues.listUploads(PARTITION, "", "", "", null, 10));
-        group.tell(TestValues.reopenPartition(PARTITION.bucket(), PARTITION.partition()));
-        group.tell(createUpload("b/1", group.upload()));
+        group.execute(TestValues.reopenPartition(PARTITION.bucket(), PARTITION.partition()));
+        group.execute(createUpload("b/1", group.upload()));
         assertThat(group.ask(TestValues.listUploads(PARTITION, "", "/", "", null, 1)))
                 .isEqualTo(new UploadsPage(List.of(new Entry.CommonPrefix<>("b/")), false));
         assertRefused(Refusal.NO_SUCH_UPLOAD, group, new UploadQuery.GetUpload(PARTITION, "a/1", old));
@@ -219,7 +219,7 @@ class ListingsTest {
             assertRefused(Refusal.WRONG_PARTITION, group, TestValues.listUploads(ref, "", "", "", null, 1));
             assertRefused(Refusal.WRONG_PARTITION, group, new GetUsage(ref));
         }
-        group.tell(new PartitionCommand.ClosePartition(MIDDLE.bucket(), MIDDLE.partition()));
+        group.execute(new PartitionCommand.ClosePartition(MIDDLE.bucket(), MIDDLE.partition()));
         assertRefused(Refusal.NO_SUCH_BUCKET, group, all(MIDDLE));
     }
 }

@@ -130,7 +130,7 @@ class ManyVersionsTest {
             }
             check(group, middle);
             long marker = medianComparisons(
-                    "a delete marker", 50, () -> group.tell(TestGroup.delete("key", null, Versioning.ENABLED)));
+                    "a delete marker", 50, () -> group.execute(TestGroup.delete("key", null, Versioning.ENABLED)));
             assertThat(marker).isLessThan(FEW_COMPARISONS);
         }
     }
@@ -169,7 +169,7 @@ class ManyVersionsTest {
     }
 
     private static VersionId put(TestGroup group, Versioning versioning) throws RefusedException {
-        return group.tell(TestGroup.put("key", "x", WriteCondition.NONE, versioning))
+        return group.execute(TestGroup.put("key", "x", WriteCondition.NONE, versioning))
                 .version();
     }
 
@@ -178,7 +178,7 @@ class ManyVersionsTest {
                 .map(version -> TestGroup.target("key", new VersionSelector.Exact(version)))
                 .toList();
         long all = comparisons(
-                () -> group.tell(new ObjectCommand.DeleteObjects(PARTITION, targets, Versioning.ENABLED, OWNER)));
+                () -> group.execute(new ObjectCommand.DeleteObjects(PARTITION, targets, Versioning.ENABLED, OWNER)));
         assertThat(all / targets.size()).as("the comparisons of a delete").isLessThan(FEW_COMPARISONS);
     }
 
@@ -202,7 +202,7 @@ class ManyVersionsTest {
         assertThat(latest.latest()).isTrue();
         assertThat(medianComparisons("delete of the newest", 100, () -> {
                     VersionId newest = group.get("key").version().version();
-                    group.tell(TestGroup.delete("key", new VersionSelector.Exact(newest), Versioning.ENABLED));
+                    group.execute(TestGroup.delete("key", new VersionSelector.Exact(newest), Versioning.ENABLED));
                 }))
                 .isLessThan(FEW_COMPARISONS);
     }

@@ -109,20 +109,20 @@ class AppendRulesTest {
     void fromVersion9AnAppendDropsTheMetadataThatDescribeTheFormerBytes() throws RefusedException {
         Map<String, String> given = Map.of("case", "4711", "mtime", "1", "md5chksum", "a", "s3cmd-attrs", "md5:a");
         Payload first = new Payload.Inline(StandardCharsets.US_ASCII.encode("a"));
-        group.tell(append("k", 1, first, new ObjectAttributes(Map.of(), given), OFF, -1));
-        group.tell(append("k", "b", OFF));
+        group.execute(append("k", 1, first, new ObjectAttributes(Map.of(), given), OFF, -1));
+        group.execute(append("k", "b", OFF));
         assertThat(group.get("k").version().attributes().userMetadata()).isEqualTo(given);
 
-        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_6));
-        group.tell(append("k", "c", OFF));
+        group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_6));
+        group.execute(append("k", "c", OFF));
         assertThat(group.get("k").version().attributes().userMetadata()).isEqualTo(Map.of("case", "4711"));
     }
 
     @Test
     void whatIsReadWhileTheObjectGrowsStaysWhatItWas() throws RefusedException {
-        group.tell(put("k", "a"));
-        VersionId second = group.tell(append("k", "b", OFF)).version();
-        group.tell(append("k", "c", OFF));
+        group.execute(put("k", "a"));
+        VersionId second = group.execute(append("k", "b", OFF)).version();
+        group.execute(append("k", "c", OFF));
         assertThat(group.body("k")).isEqualTo("abc");
         ObjectQuery.ReadRuns read = new ObjectQuery.ReadRuns(PARTITION, "k", second, 0, Long.MAX_VALUE);
         assertThat(TestGroup.text(group.ask(read).runs())).isEqualTo("ab");
@@ -135,14 +135,14 @@ class AppendRulesTest {
     void theEndOfADeletedVersionIsReclaimedAndItsBeginningWithTheLastThatHasIt() throws RefusedException {
         List<ExtentSlice> extents = List.of(group.extent(10), group.extent(20), group.extent(30));
         List<VersionId> versions = new ArrayList<>();
-        versions.add(group.tell(group.putExtents("k", ON, extents.get(0))).version());
-        versions.add(group.tell(append("k", extents.get(1), ON)).version());
-        versions.add(group.tell(append("k", extents.get(2), ON)).version());
-        group.tell(TestGroup.delete("k", new VersionSelector.Exact(versions.get(1)), ON));
+        versions.add(group.execute(group.putExtents("k", ON, extents.get(0))).version());
+        versions.add(group.execute(append("k", extents.get(1), ON)).version());
+        versions.add(group.execute(append("k", extents.get(2), ON)).version());
+        group.execute(TestGroup.delete("k", new VersionSelector.Exact(versions.get(1)), ON));
         assertThat(reclaimed()).as("a longer version has it").isEmpty();
-        group.tell(TestGroup.delete("k", new VersionSelector.Exact(versions.get(2)), ON));
+        group.execute(TestGroup.delete("k", new VersionSelector.Exact(versions.get(2)), ON));
         assertThat(reclaimed()).containsExactlyInAnyOrder(extents.get(1), extents.get(2));
-        group.tell(TestGroup.delete("k", new VersionSelector.Exact(versions.get(0)), ON));
+        group.execute(TestGroup.delete("k", new VersionSelector.Exact(versions.get(0)), ON));
         assertThat(reclaimed()).containsExactlyInAnyOrderElementsOf(extents);
     }
 
@@ -150,11 +150,11 @@ class AppendRulesTest {
     void aVersionThatIsNewestAgainGrowsOnItsOwn() throws RefusedException {
         ExtentSlice first = group.extent(10);
         ExtentSlice other = group.extent(20);
-        group.tell(group.putExtents("k", ON, first));
-        group.tell(append("k", "b", ON));
-        VersionId third = group.tell(append("k", other, ON)).version();
-        group.tell(TestGroup.delete("k", new VersionSelector.Exact(third), ON));
-        group.tell(append("k", "c", ON));
+        group.execute(group.putExtents("k", ON, first));
+        group.execute(append("k", "b", ON));
+        VersionId third = group.execute(append("k", other, ON)).version();
+        group.execute(TestGroup.delete("k", new VersionSelector.Exact(third), ON));
+        group.execute(append("k", "c", ON));
         List<DataRun> runs = group.get("k").runs();
         assertThat(runs.getFirst()).isEqualTo(new DataRun.ExtentRun(first));
         assertThat(TestGroup.text(runs.subList(1, runs.size()))).isEqualTo("bc");
@@ -163,18 +163,19 @@ class AppendRulesTest {
 
     @Test
     void aCopyGrowsApartFromItsSource() throws RefusedException {
-        group.tell(put("k", "a"));
-        CompleteReply source = group.tell(append("k", "b", OFF));
-        group.tell(put("l", 2, new Payload.Shared(PARTITION, "k", source.version(), 0, 2), WriteCondition.NONE, OFF));
-        group.tell(append("k", "c", OFF));
-        group.tell(append("l", "d", OFF));
-        group.tell(append("k", "e", OFF));
+        group.execute(put("k", "a"));
+        CompleteReply source = group.execute(append("k", "b", OFF));
+        group.execute(
+                put("l", 2, new Payload.Shared(PARTITION, "k", source.version(), 0, 2), WriteCondition.NONE, OFF));
+        group.execute(append("k", "c", OFF));
+        group.execute(append("l", "d", OFF));
+        group.execute(append("k", "e", OFF));
         assertThat(group.body("k")).isEqualTo("abce");
         assertThat(group.body("l")).isEqualTo("abd");
-        group.tell(TestGroup.delete("k", null, OFF));
+        group.execute(TestGroup.delete("k", null, OFF));
         group.releaseAll();
         assertThat(group.body("l")).isEqualTo("abd");
-        group.tell(TestGroup.delete("l", null, OFF));
+        group.execute(TestGroup.delete("l", null, OFF));
         group.releaseAll();
         assertThat(group.rows("REQUESTS").stream().filter(row -> row.startsWith("PIECES") || row.startsWith("INLINE")))
                 .isEmpty();
@@ -182,24 +183,25 @@ class AppendRulesTest {
 
     @Test
     void aRepeatedAppendAppendsOnce() throws RefusedException {
-        group.tell(put("k", "a"));
+        group.execute(put("k", "a"));
         var request = group.request();
-        CompleteReply reply = group.tell(request, append("k", "b", OFF));
-        assertThat(group.tell(request, append("k", "b", OFF))).isEqualTo(reply);
+        CompleteReply reply = group.execute(request, append("k", "b", OFF));
+        assertThat(group.execute(request, append("k", "b", OFF))).isEqualTo(reply);
         assertThat(group.body("k")).isEqualTo("ab");
     }
 
     @Test
     void anObjectHasTenThousandPartsAtMost() throws RefusedException {
-        group.tell(put("k", "a"));
+        group.execute(put("k", "a"));
         for (int i = 1; i < StateLimits.MAX_PARTS; i++) {
-            group.tell(append("k", "b", OFF));
+            group.execute(append("k", "b", OFF));
         }
-        assertThat(TestGroup.refusal(() -> group.tell(append("k", "b", OFF)))).isEqualTo(Refusal.TOO_MANY_PARTS);
+        assertThat(TestGroup.refusal(() -> group.execute(append("k", "b", OFF))))
+                .isEqualTo(Refusal.TOO_MANY_PARTS);
         ObjectReply whole = group.get("k");
         assertThat(whole.runs()).hasSize(StateLimits.MAX_PARTS);
         assertThat(whole.version().size()).isEqualTo(StateLimits.MAX_PARTS);
-        group.tell(TestGroup.delete("k", null, OFF));
+        group.execute(TestGroup.delete("k", null, OFF));
         group.releaseAll();
     }
 
@@ -207,7 +209,7 @@ class AppendRulesTest {
     void whatIsReadAtOnceIsBounded() throws RefusedException {
         String piece = "x".repeat(StateLimits.MAX_INLINE_BYTES);
         for (int i = 0; i < 5; i++) {
-            group.tell(append("k", piece, OFF));
+            group.execute(append("k", piece, OFF));
         }
         assertThat(group.get("k").length()).isEqualTo(5L * StateLimits.MAX_INLINE_BYTES);
         assertThat(group.get("k").runs()).hasSize(2);
@@ -216,7 +218,7 @@ class AppendRulesTest {
     @Test
     void aChecksumIsCarriedOnInTheObjectsAlgorithm() throws RefusedException {
         StoredChecksum crc32 = checksum(ChecksumAlgorithm.CRC32, "a");
-        group.tell(new ObjectCommand.PutObject(
+        group.execute(new ObjectCommand.PutObject(
                 PARTITION,
                 "k",
                 TestGroup.OWNER,
@@ -229,11 +231,11 @@ class AppendRulesTest {
                 OFF));
         List<StoredChecksum> both =
                 List.of(checksum(ChecksumAlgorithm.CRC64NVME, "bc"), checksum(ChecksumAlgorithm.CRC32, "bc"));
-        assertThat(TestGroup.refusal(() -> group.tell(summed("bc", both, true))))
+        assertThat(TestGroup.refusal(() -> group.execute(summed("bc", both, true))))
                 .isEqualTo(Refusal.INVALID_APPEND);
-        assertThat(group.tell(summed("bc", both, false)).checksum())
+        assertThat(group.execute(summed("bc", both, false)).checksum())
                 .isEqualTo(checksum(ChecksumAlgorithm.CRC32, "abc"));
-        assertThat(group.tell(summed("bc", both.subList(0, 1), false)).checksum())
+        assertThat(group.execute(summed("bc", both.subList(0, 1), false)).checksum())
                 .as("nobody knows it")
                 .isNull();
     }
@@ -264,29 +266,29 @@ class AppendRulesTest {
     void metadataIsForNewObjects() throws RefusedException {
         ObjectAttributes described = new ObjectAttributes(Map.of(), Map.of("a", "1"));
         Payload payload = new Payload.Inline(StandardCharsets.US_ASCII.encode("b"));
-        group.tell(append("k", 1, payload, described, OFF, 0));
+        group.execute(append("k", 1, payload, described, OFF, 0));
         assertThat(group.get("k").version().attributes()).isEqualTo(described);
-        assertThat(TestGroup.refusal(() -> group.tell(append("k", 1, payload, described, OFF, 1))))
+        assertThat(TestGroup.refusal(() -> group.execute(append("k", 1, payload, described, OFF, 1))))
                 .isEqualTo(Refusal.INVALID_APPEND);
     }
 
     @Test
     void aLockedVersionStaysAndTheLongerOneGetsTheBucketsDefault() throws RefusedException {
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 TestGroup.BUCKET,
                 new PartitionId(3),
                 new PartitionSettings(
                         ON, new ObjectLock(true, new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, 1, 0)), 2)));
-        VersionId locked = group.tell(put("k", "a")).version();
-        VersionId longer = group.tell(append("k", "b", OFF)).version();
+        VersionId locked = group.execute(put("k", "a")).version();
+        VersionId longer = group.execute(append("k", "b", OFF)).version();
         assertThat(group.body("k")).isEqualTo("ab");
         for (VersionId version : List.of(locked, longer)) {
             assertThat(TestGroup.refusal(
-                            () -> group.tell(TestGroup.delete("k", new VersionSelector.Exact(version), ON))))
+                            () -> group.execute(TestGroup.delete("k", new VersionSelector.Exact(version), ON))))
                     .isEqualTo(Refusal.OBJECT_LOCKED);
         }
         VersionLock held = VersionLock.NONE.withHold(true);
-        group.tell(append(
+        group.execute(append(
                 "k",
                 1,
                 new Payload.Inline(StandardCharsets.US_ASCII.encode("c")),

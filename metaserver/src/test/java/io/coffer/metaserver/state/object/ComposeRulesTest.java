@@ -82,21 +82,21 @@ class ComposeRulesTest {
 
     @Test
     void bytesLieInTheOrderOfTheSources() throws RefusedException {
-        group.tell(put("a", "1"));
-        group.tell(put("b", "2"));
-        group.tell(put("empty", ""));
-        group.tell(compose("k", "a", "b", "empty", "a"));
+        group.execute(put("a", "1"));
+        group.execute(put("b", "2"));
+        group.execute(put("empty", ""));
+        group.execute(compose("k", "a", "b", "empty", "a"));
         assertThat(group.body("k")).isEqualTo("121");
-        group.tell(compose("k", "k", "b"));
-        group.tell(compose("k", "k", "k"));
+        group.execute(compose("k", "k", "b"));
+        group.execute(compose("k", "k", "k"));
         assertThat(group.body("k")).isEqualTo("12121212");
-        assertThat(group.tell(compose("l", "empty", "empty")).size()).isZero();
+        assertThat(group.execute(compose("l", "empty", "empty")).size()).isZero();
         assertThat(group.body("a")).isEqualTo("1");
     }
 
     private void putWith(String key, String body, @Nullable StoredChecksum checksum, ObjectAttributes attributes)
             throws RefusedException {
-        group.tell(new ObjectCommand.PutObject(
+        group.execute(new ObjectCommand.PutObject(
                 PARTITION,
                 key,
                 TestGroup.OWNER,
@@ -137,7 +137,7 @@ class ComposeRulesTest {
             throws RefusedException {
         putWith("a", "abc", checksum(first, firstType, "abc"), ObjectAttributes.EMPTY);
         putWith("b", "de", checksum(second, secondType, "de"), ObjectAttributes.EMPTY);
-        assertThat(group.tell(compose("k", "a", "b", "a")).checksum())
+        assertThat(group.execute(compose("k", "a", "b", "a")).checksum())
                 .isEqualTo(composed == null ? null : checksum(composed, StoredChecksum.Type.FULL_OBJECT, "abcdeabc"));
     }
 
@@ -147,7 +147,7 @@ class ComposeRulesTest {
             throws RefusedException {
         StoredChecksum checksum = checksum(algorithm, type, "abc");
         putWith("a", "abc", checksum, ObjectAttributes.EMPTY);
-        assertThat(group.tell(compose("k", "a")).checksum()).isEqualTo(kept ? checksum : null);
+        assertThat(group.execute(compose("k", "a")).checksum()).isEqualTo(kept ? checksum : null);
     }
 
     @ParameterizedTest
@@ -169,16 +169,16 @@ class ComposeRulesTest {
 
     @Test
     void whatIsMissingOrAnotherIsNamed() throws RefusedException {
-        group.tell(put("a", "1"));
+        group.execute(put("a", "1"));
         List<ComposeSource> other = List.of(new ComposeSource("a", VersionSelector.LATEST, "other"));
         try {
-            group.tell(compose("k", other));
+            group.execute(compose("k", other));
         } catch (RefusedException e) {
             assertThat(e.refusal()).isEqualTo(Refusal.SOURCE_CONDITION_FAILED);
             assertThat(e.detail()).isEqualTo("a");
         }
         try {
-            group.tell(compose("k", "a", "missing"));
+            group.execute(compose("k", "a", "missing"));
         } catch (RefusedException e) {
             assertThat(e.refusal()).isEqualTo(Refusal.NO_SUCH_KEY);
             assertThat(e.detail()).isEqualTo("missing");
@@ -191,15 +191,15 @@ class ComposeRulesTest {
     }
 
     private @Nullable Refusal refusal(BucketGroupCommand<?> command) {
-        return TestGroup.refusal(() -> group.tell(command));
+        return TestGroup.refusal(() -> group.execute(command));
     }
 
     @Test
     void anObjectOfObjectsHasTenThousandPartsAtMost() throws RefusedException {
-        group.tell(put("a", "1"));
-        group.tell(compose("k", Collections.nCopies(1000, new ComposeSource("a", VersionSelector.LATEST, ""))));
+        group.execute(put("a", "1"));
+        group.execute(compose("k", Collections.nCopies(1000, new ComposeSource("a", VersionSelector.LATEST, ""))));
         ComposeSource thousand = new ComposeSource("k", VersionSelector.LATEST, "");
-        group.tell(compose("l", Collections.nCopies(10, thousand)));
+        group.execute(compose("l", Collections.nCopies(10, thousand)));
         assertThat(group.get("l").version().size()).isEqualTo(10_000);
         assertThat(refusal(compose("l", Collections.nCopies(11, thousand)))).isEqualTo(Refusal.TOO_MANY_PARTS);
         assertThat(refusal(compose("l", "l", "a"))).isEqualTo(Refusal.TOO_MANY_PARTS);
@@ -210,14 +210,14 @@ class ComposeRulesTest {
         List<ExtentSlice> extents = new ArrayList<>();
         for (String key : List.of("a", "b")) {
             extents.add(group.extent(10));
-            group.tell(group.putExtents(key, OFF, extents.getLast()));
+            group.execute(group.putExtents(key, OFF, extents.getLast()));
         }
-        group.tell(compose("k", "a", "b"));
-        group.tell(TestGroup.delete("a", null, OFF));
-        group.tell(TestGroup.delete("b", null, OFF));
+        group.execute(compose("k", "a", "b"));
+        group.execute(TestGroup.delete("a", null, OFF));
+        group.execute(TestGroup.delete("b", null, OFF));
         group.releaseAll();
         assertThat(group.due()).isEmpty();
-        group.tell(TestGroup.delete("k", null, OFF));
+        group.execute(TestGroup.delete("k", null, OFF));
         group.releaseAll();
         assertThat(group.due()).containsExactlyInAnyOrderElementsOf(extents);
     }
@@ -243,9 +243,9 @@ class ComposeRulesTest {
     void aRenamedObjectIsTheSameUnderAnotherKey() throws RefusedException {
         ExtentSlice extent = group.extent(10);
         ExtentSlice replaced = group.extent(10);
-        var source = group.tell(group.putExtents("a", OFF, extent));
-        group.tell(group.putExtents("b", OFF, replaced));
-        group.tell(rename("a", "b", OFF));
+        var source = group.execute(group.putExtents("a", OFF, extent));
+        group.execute(group.putExtents("b", OFF, replaced));
+        group.execute(rename("a", "b", OFF));
         assertThat(TestGroup.refusal(() -> group.get("a"))).isEqualTo(Refusal.NO_SUCH_KEY);
         assertThat(group.get("b").version().etag()).isEqualTo(TestGroup.ETAG);
         assertThat(group.get("b").version().version()).isNotEqualTo(source.version());
@@ -257,8 +257,8 @@ class ComposeRulesTest {
 
     @Test
     void inABucketWithVersionsTheOldOnesStayUnderTheirKey() throws RefusedException {
-        var old = group.tell(put("a", "1", WriteCondition.NONE, ON));
-        group.tell(rename("a", "b", ON));
+        var old = group.execute(put("a", "1", WriteCondition.NONE, ON));
+        group.execute(rename("a", "b", ON));
         assertThat(group.body("b")).isEqualTo("1");
         assertThat(group.get("a").version().deleteMarker()).isTrue();
         assertThat(TestGroup.text(
@@ -284,7 +284,7 @@ class ComposeRulesTest {
     void conditionsAreAboutTheSourceAndTheTarget(
             String match, String noneMatch, long modified, long unmodified, boolean there, boolean missing)
             throws RefusedException {
-        group.tell(put("a", "1"));
+        group.execute(put("a", "1"));
         long now = group.get("a").version().modifiedMillis() / 1000;
         // 0 is the second of the write, -2 the one before; -1 is no condition.
         ObjectCondition condition = new ObjectCondition(
@@ -294,30 +294,30 @@ class ComposeRulesTest {
                 unmodified == -1 ? -1 : now + unmodified / 2);
         assertThat(refusal(rename("a", condition, "b", ObjectCondition.NONE, OFF, null)))
                 .isEqualTo(there ? null : Refusal.SOURCE_CONDITION_FAILED);
-        group.tell(put("a", "1"));
-        group.tell(put("b", "2"));
+        group.execute(put("a", "1"));
+        group.execute(put("b", "2"));
         assertThat(refusal(rename("a", ObjectCondition.NONE, "b", condition, OFF, null)))
                 .isEqualTo(there ? null : Refusal.PRECONDITION_FAILED);
-        group.tell(put("a", "1"));
+        group.execute(put("a", "1"));
         assertThat(refusal(rename("a", ObjectCondition.NONE, "new", condition, OFF, null)))
                 .isEqualTo(missing ? null : Refusal.PRECONDITION_FAILED);
     }
 
     @Test
     void aTokenRepeatsItsRequestAndNoOther() throws RefusedException {
-        group.tell(put("a", "1"));
+        group.execute(put("a", "1"));
         ClientToken token = new ClientToken(1, 2, ByteBuffer.wrap(new byte[] {1}));
         ClientToken other = new ClientToken(1, 2, ByteBuffer.wrap(new byte[] {2}));
         ObjectCommand.RenameObject rename = rename("a", ObjectCondition.NONE, "b", ObjectCondition.NONE, OFF, token);
-        PutReply reply = group.tell(rename);
-        group.tell(put("a", "2"));
-        assertThat(group.tell(rename)).isEqualTo(reply);
+        PutReply reply = group.execute(rename);
+        group.execute(put("a", "2"));
+        assertThat(group.execute(rename)).isEqualTo(reply);
         assertThat(group.body("a")).isEqualTo("2");
         assertThat(refusal(rename("a", ObjectCondition.NONE, "b", ObjectCondition.NONE, OFF, other)))
                 .isEqualTo(Refusal.TOKEN_REUSED);
         group.pass(StateLimits.TOKEN_WINDOW.toMillis());
         group.releaseAll();
-        group.tell(rename);
+        group.execute(rename);
         assertThat(group.body("b")).isEqualTo("2");
     }
 }

@@ -53,15 +53,15 @@ class DeleteRulesTest {
     }
 
     private DeleteReply delete(String key, Versioning versioning) throws RefusedException {
-        return group.tell(TestGroup.delete(key, null, versioning));
+        return group.execute(TestGroup.delete(key, null, versioning));
     }
 
     private DeleteReply delete(String key, VersionId version) throws RefusedException {
-        return group.tell(TestGroup.delete(key, new VersionSelector.Exact(version), Versioning.ENABLED));
+        return group.execute(TestGroup.delete(key, new VersionSelector.Exact(version), Versioning.ENABLED));
     }
 
     private VersionId put(String key, String body, Versioning versioning) throws RefusedException {
-        return group.tell(TestGroup.put(key, body, WriteCondition.NONE, versioning))
+        return group.execute(TestGroup.put(key, body, WriteCondition.NONE, versioning))
                 .version();
     }
 
@@ -82,7 +82,7 @@ class DeleteRulesTest {
     void deletingNothingSucceeds() throws RefusedException {
         assertThat(delete("k", Versioning.UNVERSIONED)).isEqualTo(NOTHING);
         assertThat(delete("k", new VersionId(5))).isEqualTo(NOTHING);
-        assertThat(group.tell(TestGroup.delete("k", VersionSelector.NULL, Versioning.ENABLED)))
+        assertThat(group.execute(TestGroup.delete("k", VersionSelector.NULL, Versioning.ENABLED)))
                 .isEqualTo(NOTHING);
     }
 
@@ -205,7 +205,7 @@ class DeleteRulesTest {
                 size,
                 seconds == null ? -1 : group.nowMillis() / 1000 + seconds,
                 false);
-        assertThat(TestGroup.refusal(() -> group.tell(
+        assertThat(TestGroup.refusal(() -> group.execute(
                         new ObjectCommand.DeleteObject(PARTITION, target, Versioning.ENABLED, TestGroup.OWNER))))
                 .isEqualTo(refusal);
     }
@@ -214,7 +214,7 @@ class DeleteRulesTest {
 
     private @Nullable Refusal refused(DeleteTarget target) {
         return TestGroup.refusal(() ->
-                group.tell(new ObjectCommand.DeleteObject(PARTITION, target, Versioning.ENABLED, TestGroup.OWNER)));
+                group.execute(new ObjectCommand.DeleteObject(PARTITION, target, Versioning.ENABLED, TestGroup.OWNER)));
     }
 
     @Test
@@ -236,9 +236,9 @@ class DeleteRulesTest {
         VersionId newest = put("k", "new", Versioning.UNVERSIONED);
         ObjectCommand.DeleteObject stale = new ObjectCommand.DeleteObject(
                 PARTITION, DeleteTarget.newest("k", old), Versioning.UNVERSIONED, TestGroup.OWNER);
-        assertThat(TestGroup.refusal(() -> group.tell(stale))).isEqualTo(Refusal.PRECONDITION_FAILED);
+        assertThat(TestGroup.refusal(() -> group.execute(stale))).isEqualTo(Refusal.PRECONDITION_FAILED);
         assertThat(group.body("k")).isEqualTo("new");
-        group.tell(new ObjectCommand.DeleteObject(
+        group.execute(new ObjectCommand.DeleteObject(
                 PARTITION, DeleteTarget.newest("k", newest), Versioning.UNVERSIONED, TestGroup.OWNER));
         assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0, 0L));
     }
@@ -283,7 +283,7 @@ class DeleteRulesTest {
                 new DeleteTarget("b", null, new WriteCondition(List.of("x"), List.of()), -1, -1, false),
                 TestGroup.target("c", null),
                 TestGroup.target("c", null));
-        List<DeleteReply> replies = group.tell(many(targets)).replies();
+        List<DeleteReply> replies = group.execute(many(targets)).replies();
         assertThat(replies.get(0)).isEqualTo(new DeleteReply(null, version, false, false));
         assertThat(replies.get(1)).isEqualTo(new DeleteReply(Refusal.PRECONDITION_FAILED, null, false, false));
         assertThat(replies.get(2).deleteMarker()).isTrue();
@@ -299,11 +299,11 @@ class DeleteRulesTest {
             put("k" + i, "x", Versioning.UNVERSIONED);
             targets.add(TestGroup.target("k" + i, VersionSelector.NULL));
         }
-        assertThat(group.tell(many(targets)).replies())
+        assertThat(group.execute(many(targets)).replies())
                 .hasSize(StateLimits.MAX_DELETES)
                 .allMatch(r -> r.version() != null);
         assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0, 0L));
         targets.add(TestGroup.target("one more", null));
-        assertThat(TestGroup.refusal(() -> group.tell(many(targets)))).isEqualTo(Refusal.INVALID_ARGUMENT);
+        assertThat(TestGroup.refusal(() -> group.execute(many(targets)))).isEqualTo(Refusal.INVALID_ARGUMENT);
     }
 }

@@ -155,7 +155,7 @@ class EventHoldsSeededTest {
 
         group.setAhead(-90 * DAY);
         VersionChange release = new VersionChange.Retention(RetentionMode.COMPLIANCE, 0, EventHold.OFF, true);
-        group.tell(request, TestValues.changeVersion(PARTITION, "k", version, release));
+        group.execute(request, TestValues.changeVersion(PARTITION, "k", version, release));
 
         assertThat(lock().untilMillis()).isEqualTo(released + 30 * DAY);
         group.setAhead(1000 * DAY);
@@ -218,14 +218,14 @@ class EventHoldsSeededTest {
     }
 
     private void setDefault(long revision, ObjectLock.@Nullable DefaultRetention standard) throws RefusedException {
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 BUCKET,
                 PARTITION.partition(),
                 new PartitionSettings(Versioning.ENABLED, new ObjectLock(true, standard), revision)));
     }
 
     private void put(VersionLock lock) throws RefusedException {
-        version = new VersionSelector.Exact(group.tell(new ObjectCommand.PutObject(
+        version = new VersionSelector.Exact(group.execute(new ObjectCommand.PutObject(
                         PARTITION,
                         "k",
                         OWNER,
@@ -247,14 +247,14 @@ class EventHoldsSeededTest {
     }
 
     private @Nullable Refusal change(VersionChange change) {
-        return TestGroup.refusal(() -> group.tell(TestValues.changeVersion(PARTITION, "k", version, change)));
+        return TestGroup.refusal(() -> group.execute(TestValues.changeVersion(PARTITION, "k", version, change)));
     }
 
     /** Returns whether the version is gone. */
     private boolean delete(boolean bypassing) {
         DeleteTarget target = new DeleteTarget("k", version, WriteCondition.NONE, -1, -1, bypassing);
         TestGroup.refusal(
-                () -> group.tell(new ObjectCommand.DeleteObject(PARTITION, target, Versioning.ENABLED, OWNER)));
+                () -> group.execute(new ObjectCommand.DeleteObject(PARTITION, target, Versioning.ENABLED, OWNER)));
         return TestGroup.refusal(this::lock) != null;
     }
 }

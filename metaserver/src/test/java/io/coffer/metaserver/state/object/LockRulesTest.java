@@ -63,14 +63,14 @@ class LockRulesTest {
     }
 
     private void lock(long revision, ObjectLock.@Nullable DefaultRetention standard) throws RefusedException {
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 BUCKET,
                 PARTITION.partition(),
                 new PartitionSettings(Versioning.ENABLED, new ObjectLock(true, standard), revision)));
     }
 
     private VersionId put(VersionLock lock) throws RefusedException {
-        return group.tell(new ObjectCommand.PutObject(
+        return group.execute(new ObjectCommand.PutObject(
                         PARTITION,
                         "k",
                         OWNER,
@@ -99,7 +99,7 @@ class LockRulesTest {
         DeleteTarget target =
                 new DeleteTarget("k", new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, bypassing);
         try {
-            return group.tell(new ObjectCommand.DeleteObject(PARTITION, target, Versioning.UNVERSIONED, OWNER))
+            return group.execute(new ObjectCommand.DeleteObject(PARTITION, target, Versioning.UNVERSIONED, OWNER))
                     .refusal();
         } catch (RefusedException e) {
             return e.refusal();
@@ -107,8 +107,8 @@ class LockRulesTest {
     }
 
     private @Nullable Refusal change(VersionId version, VersionChange change) {
-        return TestGroup.refusal(
-                () -> group.tell(TestValues.changeVersion(PARTITION, "k", new VersionSelector.Exact(version), change)));
+        return TestGroup.refusal(() ->
+                group.execute(TestValues.changeVersion(PARTITION, "k", new VersionSelector.Exact(version), change)));
     }
 
     private VersionChange.Retention until(@Nullable RetentionMode mode, long days, boolean bypassing) {
@@ -153,14 +153,14 @@ class LockRulesTest {
         VersionId version = retained(mode, 10);
         VersionSelector exact = new VersionSelector.Exact(version);
         // Deleting without a version, writing over it, suspending versioning by late settings, closing the partition.
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
-        group.tell(TestGroup.put("k", "other"));
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.put("k", "other"));
+        group.execute(new PartitionCommand.ApplySettings(
                 BUCKET, PARTITION.partition(), new PartitionSettings(Versioning.SUSPENDED, ObjectLock.OFF, 1)));
         assertThat(TestGroup.refusal(
-                        () -> group.tell(new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition()))))
+                        () -> group.execute(new PartitionCommand.ClosePartition(BUCKET, PARTITION.partition()))))
                 .isEqualTo(Refusal.BUCKET_NOT_EMPTY);
-        DeletesReply many = group.tell(new ObjectCommand.DeleteObjects(
+        DeletesReply many = group.execute(new ObjectCommand.DeleteObjects(
                 PARTITION,
                 List.of(new DeleteTarget("k", exact, WriteCondition.NONE, -1, -1, false)),
                 Versioning.SUSPENDED,
@@ -215,7 +215,7 @@ class LockRulesTest {
         VersionId version = put(new VersionLock(null, 0, true));
         assertThat(change(version, new VersionChange.LegalHold(false))).isNull();
         assertThat(read(version).lock()).as("as the first release stores it").isEqualTo(VersionLock.NONE);
-        group.tell(new RaiseGroupVersion(2));
+        group.execute(new RaiseGroupVersion(2));
         assertThat(change(version, new VersionChange.LegalHold(false))).isNull();
         assertThat(read(version).lock().released()).isTrue();
         assertThat(change(version, new VersionChange.LegalHold(true))).isNull();
@@ -232,15 +232,15 @@ class LockRulesTest {
 
     @Test
     void anUploadIsAskedWhenItBeginsAndNotWhenItEnds() throws RefusedException {
-        assertThat(TestGroup.refusal(() -> group.tell(upload(group.upload(), group.nowMillis() - DAY))))
+        assertThat(TestGroup.refusal(() -> group.execute(upload(group.upload(), group.nowMillis() - DAY))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
         UploadId upload = group.upload();
-        group.tell(upload(upload, group.nowMillis() + DAY));
+        group.execute(upload(upload, group.nowMillis() + DAY));
         String etag = "0cc175b9c0f1b6a831c399e269772661";
-        group.tell(new UploadCommand.PutPart(
+        group.execute(new UploadCommand.PutPart(
                 PARTITION, "k", upload, 1, etag, 1, null, new Payload.Inline(ByteBuffer.wrap(new byte[1]))));
         group.pass(2 * DAY);
-        VersionId version = group.tell(new UploadCommand.CompleteUpload(
+        VersionId version = group.execute(new UploadCommand.CompleteUpload(
                         PARTITION,
                         "k",
                         upload,
@@ -273,9 +273,9 @@ class LockRulesTest {
         assertThat(read(version).tags()).containsExactly(Map.entry("a", "1"));
         assertThat(read(version).lock().mode()).isEqualTo(RetentionMode.COMPLIANCE);
         VersionId marker =
-                group.tell(TestGroup.delete("k", null, Versioning.ENABLED)).version();
+                group.execute(TestGroup.delete("k", null, Versioning.ENABLED)).version();
         assertThat(change(marker, new VersionChange.Tags(Map.of()))).isEqualTo(Refusal.NO_SUCH_VERSION);
-        assertThat(TestGroup.refusal(() -> group.tell(TestValues.changeVersion(
+        assertThat(TestGroup.refusal(() -> group.execute(TestValues.changeVersion(
                         PARTITION, "k", VersionSelector.LATEST, new VersionChange.Tags(Map.of())))))
                 .isEqualTo(Refusal.NO_SUCH_KEY);
     }

@@ -60,8 +60,9 @@ class MfaDeleteRulesTest {
     @EnumSource(names = {"ENABLED", "SUSPENDED"})
     void onlyADeletionWithACodeRemovesAVersion(Versioning versioning, @TempDir Path directory) throws Exception {
         try (TestGroup group = TestGroup.bucket(directory)) {
-            VersionSelector first = new VersionSelector.Exact(group.tell(put()).version());
-            group.tell(new PartitionCommand.ApplySettings(
+            VersionSelector first =
+                    new VersionSelector.Exact(group.execute(put()).version());
+            group.execute(new PartitionCommand.ApplySettings(
                     BUCKET, PARTITION.partition(), settings(versioning).partition()));
             for (ObjectCommand<?> replacing : List.<ObjectCommand<?>>of(
                     put(),
@@ -89,15 +90,15 @@ class MfaDeleteRulesTest {
                             OWNER,
                             null),
                     delete(target(null)))) {
-                assertThat(TestGroup.refusal(() -> group.tell(replacing)))
+                assertThat(TestGroup.refusal(() -> group.execute(replacing)))
                         .isEqualTo(versioning == Versioning.ENABLED ? null : Refusal.MFA_REQUIRED);
             }
-            assertThat(TestGroup.refusal(() -> group.tell(delete(target(first)))))
+            assertThat(TestGroup.refusal(() -> group.execute(delete(target(first)))))
                     .isEqualTo(Refusal.MFA_REQUIRED);
-            assertThat(group.tell(delete(target(first).withMfa())).version()).isNotNull();
+            assertThat(group.execute(delete(target(first).withMfa())).version()).isNotNull();
 
-            group.tell(put());
-            assertThat(group.tell(new ObjectCommand.PurgePartition(
+            group.execute(put());
+            assertThat(group.execute(new ObjectCommand.PurgePartition(
                                     BUCKET, PARTITION.partition(), ByteBuffer.allocate(0), 100, 0))
                             .bytes())
                     .isZero();

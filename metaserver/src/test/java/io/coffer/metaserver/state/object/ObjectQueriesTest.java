@@ -67,7 +67,7 @@ class ObjectQueriesTest {
 
     private VersionId put(String key, String body, Versioning versioning) throws RefusedException {
         group.pass(1);
-        return group.tell(TestGroup.put(key, body, WriteCondition.NONE, versioning))
+        return group.execute(TestGroup.put(key, body, WriteCondition.NONE, versioning))
                 .version();
     }
 
@@ -99,7 +99,7 @@ class ObjectQueriesTest {
     void aDeleteMarkerIsAnsweredWithoutRuns() throws RefusedException {
         put("k", "old", Versioning.ENABLED);
         VersionId marker =
-                group.tell(TestGroup.delete("k", null, Versioning.SUSPENDED)).version();
+                group.execute(TestGroup.delete("k", null, Versioning.SUSPENDED)).version();
         for (VersionSelector selector : List.of(LATEST, VersionSelector.NULL, new VersionSelector.Exact(marker))) {
             ObjectReply reply = group.get("k", selector, new ByteSelection.Part(2));
             assertThat(reply.version())
@@ -138,7 +138,7 @@ class ObjectQueriesTest {
     @Test
     void aKeyOfAnotherPartitionIsRefused() throws RefusedException {
         PartitionRef right = new PartitionRef(TestGroup.BUCKET, new PartitionId(4), 1);
-        group.tell(TestValues.openPartition(
+        group.execute(TestValues.openPartition(
                 TestGroup.BUCKET, new Partition(right.partition(), "m", "t", new GroupId(1), 1)));
         put("l", "", Versioning.UNVERSIONED);
         put("m", "", Versioning.UNVERSIONED);
@@ -199,7 +199,7 @@ class ObjectQueriesTest {
         ExtentSlice a = group.extent(100);
         ExtentSlice b = group.extent(50);
         ExtentSlice c = group.extent(7);
-        group.tell(group.putExtents("k", Versioning.UNVERSIONED, a, b, c));
+        group.execute(group.putExtents("k", Versioning.UNVERSIONED, a, b, c));
         assertThat(group.get("k").runs()).containsExactly(run(a), run(b), run(c));
         assertThat(runs(new ByteSelection.Range(99, 52))).containsExactly(run(a.cut(99, 1)), run(b), run(c.cut(0, 1)));
         assertThat(runs(new ByteSelection.Range(100, 50))).containsExactly(run(b));
@@ -221,7 +221,7 @@ class ObjectQueriesTest {
         for (int i = 0; i < extents.length; i++) {
             extents[i] = group.extent(EXTENT);
         }
-        group.tell(group.putExtents("k", Versioning.UNVERSIONED, extents));
+        group.execute(group.putExtents("k", Versioning.UNVERSIONED, extents));
         ObjectReply first = group.get("k", LATEST, new ByteSelection.Range(5, Long.MAX_VALUE));
         assertThat(first.length()).isEqualTo(40 * EXTENT - 5);
         assertThat(length(first.runs())).isEqualTo(ObjectQuery.MAX_WINDOW);
@@ -256,13 +256,13 @@ class ObjectQueriesTest {
 
     private ExtentSlice putPart(String key, UploadId upload, int number, long size) throws RefusedException {
         ExtentSlice extent = group.extent(size);
-        group.tell(part(key, upload, number, size, new Payload.Extents(List.of(extent))));
+        group.execute(part(key, upload, number, size, new Payload.Extents(List.of(extent))));
         return extent;
     }
 
     private UploadId createUpload(String key) throws RefusedException {
         UploadId upload = group.upload();
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION, key, upload, TestGroup.OWNER, TestGroup.OWNER, ObjectAttributes.EMPTY, null, null));
         return upload;
     }
@@ -272,7 +272,7 @@ class ObjectQueriesTest {
         for (int number : numbers) {
             names.add(new PartName(number, TestGroup.ETAG, null));
         }
-        return group.tell(new UploadCommand.CompleteUpload(
+        return group.execute(new UploadCommand.CompleteUpload(
                         PARTITION, key, upload, names, -1, null, WriteCondition.NONE, Versioning.UNVERSIONED))
                 .version();
     }
@@ -313,12 +313,12 @@ class ObjectQueriesTest {
         UploadId source = createUpload("source");
         putPart("source", source, 1, PART);
         ByteBuffer tail = ByteBuffer.allocate(StateLimits.MAX_INLINE_BYTES);
-        group.tell(part("source", source, 2, tail.remaining(), new Payload.Inline(tail)));
+        group.execute(part("source", source, 2, tail.remaining(), new Payload.Inline(tail)));
         VersionId version = complete("source", source, 1, 2);
         long size = PART + StateLimits.MAX_INLINE_BYTES;
         UploadId upload = createUpload("k");
         for (int number = 1; number <= 6; number++) {
-            group.tell(part("k", upload, number, size, new Payload.Shared(PARTITION, "source", version, 0, size)));
+            group.execute(part("k", upload, number, size, new Payload.Shared(PARTITION, "source", version, 0, size)));
         }
         complete("k", upload, 1, 2, 3, 4, 5, 6);
         ObjectReply reply = group.get("k");
@@ -333,13 +333,14 @@ class ObjectQueriesTest {
     void sealedInlineBytesComeWholeWhateverIsAskedOfThem() throws RefusedException {
         Seal seal = new Seal(ByteBuffer.wrap(new byte[] {1}));
         ByteBuffer bytes = ByteBuffer.wrap(new byte[] {10, 11, 12, 13, 14, 99, 99});
-        group.tell(TestGroup.put("k", 5, new Payload.Inline(bytes, seal), WriteCondition.NONE, Versioning.UNVERSIONED));
+        group.execute(
+                TestGroup.put("k", 5, new Payload.Inline(bytes, seal), WriteCondition.NONE, Versioning.UNVERSIONED));
         ObjectReply whole = group.get("k");
         assertThat(whole.version().size()).isEqualTo(5);
         assertThat(whole.runs()).containsExactly(new DataRun.InlineRun(bytes, 0, 5, seal));
         assertThat(runs(new ByteSelection.Range(1, 3))).containsExactly(new DataRun.InlineRun(bytes, 1, 3, seal));
         VersionId version = whole.version().version();
-        group.tell(TestGroup.put(
+        group.execute(TestGroup.put(
                 "part",
                 3,
                 new Payload.Shared(PARTITION, "k", version, 1, 3),
@@ -350,7 +351,7 @@ class ObjectQueriesTest {
         assertThat(group.usage().bytes()).isEqualTo(8);
         for (long size : new long[] {0, 8}) {
             Payload payload = new Payload.Inline(bytes, seal);
-            assertThat(TestGroup.refusal(() -> group.tell(
+            assertThat(TestGroup.refusal(() -> group.execute(
                             TestGroup.put("bad", size, payload, WriteCondition.NONE, Versioning.UNVERSIONED))))
                     .isEqualTo(Refusal.INVALID_ARGUMENT);
         }
@@ -366,14 +367,14 @@ class ObjectQueriesTest {
     @Test
     void aDownloadFinishesAfterTheObjectWasReplacedOrDeleted() throws RefusedException {
         ExtentSlice extent = group.extent(100);
-        VersionId old = group.tell(group.putExtents("k", Versioning.UNVERSIONED, extent))
+        VersionId old = group.execute(group.putExtents("k", Versioning.UNVERSIONED, extent))
                 .version();
         put("k", "new", Versioning.UNVERSIONED);
         assertRefused(Refusal.NO_SUCH_VERSION, group, get("k", new VersionSelector.Exact(old), WHOLE));
         assertThat(group.ask(readRuns("k", old, 10, 1000)).runs()).containsExactly(run(extent.cut(10, 90)));
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
         assertThat(group.ask(readRuns("k", old, 0, 5)).runs()).containsExactly(run(extent.cut(0, 5)));
-        group.tell(new PartitionCommand.ClosePartition(PARTITION.bucket(), PARTITION.partition()));
+        group.execute(new PartitionCommand.ClosePartition(PARTITION.bucket(), PARTITION.partition()));
         assertThat(group.ask(readRuns("k", old, 100, 5)).runs()).isEmpty();
         assertThat(group.ask(readRuns("k", old, 99, 5)).runs()).containsExactly(run(extent.cut(99, 1)));
     }
@@ -388,28 +389,28 @@ class ObjectQueriesTest {
         putPart("k", upload, 1, PART);
         ExtentSlice last = putPart("k", upload, 2, 10);
         VersionId version = complete("k", upload, 1, 2);
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
         assertThat(group.ask(readRuns("k", version, PART + 5, 100)).runs()).containsExactly(run(last.cut(5, 5)));
     }
 
     @Test
     void whatWasReclaimedIsGoneForReaders() throws RefusedException {
-        VersionId version = group.tell(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)))
+        VersionId version = group.execute(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)))
                 .version();
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
         group.pass(StateLimits.RETIRE_GRACE.toMillis() - 1);
-        group.tell(new ReclaimCommand.ReleaseParts(10));
+        group.execute(new ReclaimCommand.ReleaseParts(10));
         assertThat(group.ask(readRuns("k", version, 0, 5)).runs()).hasSize(1);
         group.pass(1);
-        group.tell(new ReclaimCommand.ReleaseParts(10));
+        group.execute(new ReclaimCommand.ReleaseParts(10));
         assertRefused(Refusal.NO_SUCH_KEY, group, readRuns("k", version, 0, 5));
     }
 
     @Test
     void runsAreReadOfTheVersionOfThatKeyOnly() throws RefusedException {
-        VersionId gone = group.tell(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)))
+        VersionId gone = group.execute(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)))
                 .version();
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
         VersionId noncurrent = put("j", "old", Versioning.ENABLED);
         VersionId current = put("j", "new", Versioning.ENABLED);
         assertRefused(Refusal.NO_SUCH_KEY, group, readRuns("j", gone, 0, 5));
@@ -462,7 +463,7 @@ class ObjectQueriesTest {
     void aDeleteMarkerHasNoParts() throws RefusedException {
         put("k", "", Versioning.ENABLED);
         VersionId marker =
-                group.tell(TestGroup.delete("k", null, Versioning.ENABLED)).version();
+                group.execute(TestGroup.delete("k", null, Versioning.ENABLED)).version();
         assertRefused(Refusal.NO_SUCH_KEY, group, new UploadQuery.ListObjectParts(PARTITION, "k", LATEST, 0, 10));
         assertRefused(
                 Refusal.NO_SUCH_VERSION,

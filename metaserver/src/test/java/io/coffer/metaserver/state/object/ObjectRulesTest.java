@@ -93,10 +93,10 @@ class ObjectRulesTest {
     void aConditionIsAboutTheCurrentObject(String there, String ifMatch, String ifNoneMatch, @Nullable Refusal refusal)
             throws RefusedException {
         if (!there.equals("nothing")) {
-            group.tell(put("k", "old", WriteCondition.NONE, ON));
+            group.execute(put("k", "old", WriteCondition.NONE, ON));
         }
         if (there.equals("marker")) {
-            group.tell(TestGroup.delete("k", null, ON));
+            group.execute(TestGroup.delete("k", null, ON));
         }
         WriteCondition condition = new WriteCondition(etags(ifMatch), etags(ifNoneMatch));
         assertThat(refusal(put("k", "new", condition, ON))).isEqualTo(refusal);
@@ -114,7 +114,7 @@ class ObjectRulesTest {
     }
 
     private @Nullable Refusal refusal(BucketGroupCommand<?> command) {
-        return TestGroup.refusal(() -> group.tell(command));
+        return TestGroup.refusal(() -> group.execute(command));
     }
 
     // Versioning: https://docs.aws.amazon.com/AmazonS3/latest/userguide/Versioning.html
@@ -136,7 +136,7 @@ class ObjectRulesTest {
     void onlyVersionsWrittenWhileEnabledPileUp(List<Versioning> history) throws RefusedException {
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
-            group.tell(put("k", "body" + i, WriteCondition.NONE, history.get(i)));
+            group.execute(put("k", "body" + i, WriteCondition.NONE, history.get(i)));
             if (history.get(i) != ON) {
                 expected.removeIf(line -> line.startsWith("null"));
             }
@@ -167,18 +167,18 @@ class ObjectRulesTest {
 
     @Test
     void aNullVersionUnderADeleteMarkerIsReplaced() throws RefusedException {
-        group.tell(put("k", "null", WriteCondition.NONE, OFF));
-        group.tell(TestGroup.delete("k", null, ON));
-        group.tell(put("k", "again", WriteCondition.NONE, SUSPENDED));
+        group.execute(put("k", "null", WriteCondition.NONE, OFF));
+        group.execute(TestGroup.delete("k", null, ON));
+        group.execute(put("k", "again", WriteCondition.NONE, SUSPENDED));
         assertThat(lines("k")).containsExactly("null again", "id marker");
     }
 
     @Test
     void aNullDeleteMarkerIsReplaced() throws RefusedException {
-        group.tell(put("k", "id", WriteCondition.NONE, ON));
-        group.tell(TestGroup.delete("k", null, SUSPENDED));
+        group.execute(put("k", "id", WriteCondition.NONE, ON));
+        group.execute(TestGroup.delete("k", null, SUSPENDED));
         assertThat(lines("k")).containsExactly("null marker", "id id");
-        group.tell(put("k", "again", WriteCondition.NONE, SUSPENDED));
+        group.execute(put("k", "again", WriteCondition.NONE, SUSPENDED));
         assertThat(lines("k")).containsExactly("null again", "id id");
         assertThat(group.usage()).isEqualTo(new UsageReply(1, 2, 0, 0, 7, 0, 0, 0L));
     }
@@ -222,7 +222,7 @@ class ObjectRulesTest {
                 ChecksumAlgorithm.SHA1, StoredChecksum.Type.FULL_OBJECT, "AAECAwQFBgcICQoLDA0ODxAREhM=");
         ObjectAttributes attributes = new ObjectAttributes(
                 Map.of("content-type", "text/plain", "x-amz-storage-class", "GLACIER"), Map.of("k", "v"));
-        group.tell(new ObjectCommand.PutObject(
+        group.execute(new ObjectCommand.PutObject(
                 PARTITION,
                 "k",
                 TestGroup.OWNER,
@@ -263,10 +263,10 @@ class ObjectRulesTest {
         }
         try (TestGroup part = TestGroup.bucket(directory.resolve("part"), "b", "é")) {
             for (String inside : List.of("b", "c", "z", "zzz")) {
-                part.tell(put(inside, "x"));
+                part.execute(put(inside, "x"));
             }
             for (String outside : List.of("a", "azzz", "é", "\ud83d\ude00")) {
-                assertThat(TestGroup.refusal(() -> part.tell(put(outside, "x"))))
+                assertThat(TestGroup.refusal(() -> part.execute(put(outside, "x"))))
                         .isEqualTo(Refusal.WRONG_PARTITION);
             }
         }
@@ -277,7 +277,7 @@ class ObjectRulesTest {
     @Test
     void anExtentIsCommittedOnceAndInTime() throws RefusedException {
         ExtentSlice extent = group.extent(100);
-        group.tell(group.putExtents("k", OFF, extent));
+        group.execute(group.putExtents("k", OFF, extent));
         assertThat(refusal(group.putExtents("l", OFF, extent))).isEqualTo(Refusal.INVALID_ARGUMENT);
         ExtentSlice twice = group.extent(100);
         assertThat(refusal(group.putExtents("l", OFF, twice, twice))).isEqualTo(Refusal.INVALID_ARGUMENT);
@@ -292,7 +292,7 @@ class ObjectRulesTest {
         ExtentSlice slow = group.extent(100);
         ExtentSlice tooSlow = group.extent(100);
         group.pass(StateLimits.COMMIT_LIMIT.toMillis());
-        group.tell(group.putExtents("l", OFF, slow));
+        group.execute(group.putExtents("l", OFF, slow));
         group.pass(1);
         assertThat(refusal(group.putExtents("l", OFF, tooSlow))).isEqualTo(Refusal.EXTENT_TOO_OLD);
     }
@@ -301,12 +301,12 @@ class ObjectRulesTest {
     void aRefusedCommandLeavesNothingOfItsExtents() throws RefusedException {
         ExtentSlice used = group.extent(100);
         ExtentSlice fresh = group.extent(100);
-        group.tell(group.putExtents("k", OFF, used));
+        group.execute(group.putExtents("k", OFF, used));
         assertThat(refusal(group.putExtents("l", OFF, fresh, used))).isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(group.ask(new ReclaimQuery.FindUnreferenced(List.of(fresh.extent(), used.extent())))
                         .extents())
                 .containsExactly(fresh.extent());
-        group.tell(group.putExtents("l", OFF, fresh));
+        group.execute(group.putExtents("l", OFF, fresh));
     }
 
     // Sharing
@@ -319,21 +319,21 @@ class ObjectRulesTest {
     void aCopyReferencesExtentsAndCopiesInlineBytes() throws RefusedException {
         ExtentSlice a = group.extent(100);
         ExtentSlice b = group.extent(50);
-        VersionId extents = group.tell(group.putExtents("e", OFF, a, b)).version();
-        VersionId inline = group.tell(put("i", "0123456789")).version();
-        group.tell(copy("e", extents, 90, 20, "e2"));
-        group.tell(copy("i", inline, 2, 3, "i2"));
-        group.tell(copy("e", extents, 0, 150, "e3"));
-        group.tell(TestGroup.delete("e", null, OFF));
-        group.tell(TestGroup.delete("i", null, OFF));
+        VersionId extents = group.execute(group.putExtents("e", OFF, a, b)).version();
+        VersionId inline = group.execute(put("i", "0123456789")).version();
+        group.execute(copy("e", extents, 90, 20, "e2"));
+        group.execute(copy("i", inline, 2, 3, "i2"));
+        group.execute(copy("e", extents, 0, 150, "e3"));
+        group.execute(TestGroup.delete("e", null, OFF));
+        group.execute(TestGroup.delete("i", null, OFF));
         assertThat(group.get("e2").runs())
                 .containsExactly(new DataRun.ExtentRun(a.cut(90, 10)), new DataRun.ExtentRun(b.cut(0, 10)));
         assertThat(group.body("i2")).isEqualTo("234");
         assertThat(group.get("e3").runs()).containsExactly(new DataRun.ExtentRun(a), new DataRun.ExtentRun(b));
         group.releaseAll();
         assertThat(group.due()).isEmpty();
-        group.tell(TestGroup.delete("e2", null, OFF));
-        group.tell(TestGroup.delete("e3", null, OFF));
+        group.execute(TestGroup.delete("e2", null, OFF));
+        group.execute(TestGroup.delete("e3", null, OFF));
         group.releaseAll();
         assertThat(group.due()).containsExactlyInAnyOrder(a, b);
     }
@@ -341,8 +341,8 @@ class ObjectRulesTest {
     @Test
     void aCopyOntoItselfKeepsTheBytes() throws RefusedException {
         ExtentSlice a = group.extent(100);
-        VersionId version = group.tell(group.putExtents("k", OFF, a)).version();
-        group.tell(copy("k", version, 0, 100, "k"));
+        VersionId version = group.execute(group.putExtents("k", OFF, a)).version();
+        group.execute(copy("k", version, 0, 100, "k"));
         group.releaseAll();
         assertThat(group.due()).isEmpty();
         assertThat(group.get("k").runs()).containsExactly(new DataRun.ExtentRun(a));
@@ -350,14 +350,14 @@ class ObjectRulesTest {
 
     @Test
     void aCopyOfWhatIsGoneOrBeyondItsEndIsRefused() throws RefusedException {
-        VersionId first = group.tell(put("k", "0123456789")).version();
+        VersionId first = group.execute(put("k", "0123456789")).version();
         assertThat(refusal(copy("k", first, 5, 6, "l"))).isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(refusal(copy("k", first, Long.MAX_VALUE, 5, "l"))).isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(refusal(copy("k", first, 0, Long.MAX_VALUE, "l"))).isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(refusal(copy("l", first, 0, 1, "m"))).isEqualTo(Refusal.SOURCE_CHANGED);
-        group.tell(put("k", "another"));
+        group.execute(put("k", "another"));
         assertThat(refusal(copy("k", first, 0, 1, "l"))).isEqualTo(Refusal.SOURCE_CHANGED);
-        VersionId marker = group.tell(TestGroup.delete("k", null, ON)).version();
+        VersionId marker = group.execute(TestGroup.delete("k", null, ON)).version();
         assertThat(marker).isNotNull();
         if (marker != null) {
             assertThat(refusal(copy("k", marker, 0, 0, "l"))).isEqualTo(Refusal.SOURCE_CHANGED);

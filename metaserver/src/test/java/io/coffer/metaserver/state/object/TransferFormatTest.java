@@ -112,7 +112,7 @@ final class TransferFormatTest {
                     Versioning.UNVERSIONED,
                     OWNER,
                     null);
-            metadata.tell(partition.group(), new TransferCommand.ClaimSource(rename));
+            metadata.execute(partition.group(), new TransferCommand.ClaimSource(rename));
 
             ByteBuffer row = metadata.read(
                     partition.group(),

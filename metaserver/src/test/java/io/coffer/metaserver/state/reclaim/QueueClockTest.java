@@ -35,21 +35,21 @@ class QueueClockTest {
 
     private void deleteAfterTheClockWasAhead(int version) throws RefusedException {
         group = TestGroup.bucket(directory);
-        group.tell(new RaiseGroupVersion(version));
+        group.execute(new RaiseGroupVersion(version));
         group.setAhead(YEAR);
-        group.tell(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)));
+        group.execute(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)));
         group.setAhead(-YEAR);
         group.changeLeader();
-        tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
     }
 
-    private <R extends Reply> R tell(Command<R> command) throws RefusedException {
-        return group.tell(
+    private <R extends Reply> R execute(Command<R> command) throws RefusedException {
+        return group.execute(
                 RequestId.create(Math.max(group.nowMillis(), group.machine().timeMillis()), random), command);
     }
 
     private int released() throws RefusedException {
-        return tell(new ReclaimCommand.ReleaseParts(10)).parts();
+        return execute(new ReclaimCommand.ReleaseParts(10)).parts();
     }
 
     @Test

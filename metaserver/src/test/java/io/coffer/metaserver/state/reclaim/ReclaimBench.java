@@ -56,8 +56,8 @@ public class ReclaimBench {
         directory = Files.createTempDirectory("reclaim");
         group = TestGroup.bucket(directory.resolve("group"));
         for (int i = 0; i < OBJECTS; i++) {
-            group.tell(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)));
-            group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+            group.execute(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)));
+            group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
             if (i % BURST == 0) {
                 group.pass(1);
             }
@@ -80,7 +80,7 @@ public class ReclaimBench {
     public int release() throws RefusedException {
         int released = 0;
         while (true) {
-            ReleasedReply reply = group.tell(new ReclaimCommand.ReleaseParts(perCommand));
+            ReleasedReply reply = group.execute(new ReclaimCommand.ReleaseParts(perCommand));
             released += reply.parts();
             if (!reply.more()) {
                 return released;
@@ -100,7 +100,7 @@ public class ReclaimBench {
             if (due.isEmpty()) {
                 return forgotten;
             }
-            group.tell(new ReclaimCommand.ForgetExtents(
+            group.execute(new ReclaimCommand.ForgetExtents(
                     due.stream().map(ExtentSlice::extent).toList()));
             forgotten += due.size();
             group.pass(1);

@@ -52,12 +52,12 @@ class ReclaimQueriesTest {
 
     private ExtentSlice put(String key) throws RefusedException {
         ExtentSlice extent = group.extent(100);
-        group.tell(group.putExtents(key, Versioning.UNVERSIONED, extent));
+        group.execute(group.putExtents(key, Versioning.UNVERSIONED, extent));
         return extent;
     }
 
     private void delete(String key) throws RefusedException {
-        group.tell(TestGroup.delete(key, null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete(key, null, Versioning.UNVERSIONED));
     }
 
     private List<ExtentSlice> due(long nowMillis, int limit) throws RefusedException {
@@ -65,7 +65,7 @@ class ReclaimQueriesTest {
     }
 
     private void release() throws RefusedException {
-        group.tell(new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED));
+        group.execute(new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED));
     }
 
     @Test
@@ -81,7 +81,7 @@ class ReclaimQueriesTest {
         release();
         assertThat(due(group.nowMillis(), 10)).hasSize(1);
         assertThat(unreferenced(all)).containsExactly(never);
-        group.tell(new ReclaimCommand.ForgetExtents(List.of(id)));
+        group.execute(new ReclaimCommand.ForgetExtents(List.of(id)));
         assertThat(unreferenced(all)).containsExactly(never, id);
     }
 
@@ -122,12 +122,12 @@ class ReclaimQueriesTest {
     @Test
     void usageCountsEverything() throws RefusedException {
         assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 0, 0, 0L));
-        group.tell(TestGroup.put("a", "12345", WriteCondition.NONE, Versioning.ENABLED));
-        group.tell(TestGroup.put("a", "123", WriteCondition.NONE, Versioning.ENABLED));
-        group.tell(TestGroup.put("b", "1", WriteCondition.NONE, Versioning.ENABLED));
-        group.tell(TestGroup.delete("b", null, Versioning.ENABLED));
+        group.execute(TestGroup.put("a", "12345", WriteCondition.NONE, Versioning.ENABLED));
+        group.execute(TestGroup.put("a", "123", WriteCondition.NONE, Versioning.ENABLED));
+        group.execute(TestGroup.put("b", "1", WriteCondition.NONE, Versioning.ENABLED));
+        group.execute(TestGroup.delete("b", null, Versioning.ENABLED));
         UploadId upload = group.upload();
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 TestGroup.PARTITION,
                 "c",
                 upload,
@@ -136,7 +136,7 @@ class ReclaimQueriesTest {
                 ObjectAttributes.EMPTY,
                 null,
                 null));
-        group.tell(new UploadCommand.PutPart(
+        group.execute(new UploadCommand.PutPart(
                 TestGroup.PARTITION,
                 "c",
                 upload,
@@ -154,7 +154,7 @@ class ReclaimQueriesTest {
         group.pass(1);
         ExtentId last = group.extent(1).extent();
         VolumeId other = new VolumeId(77);
-        group.tell(
+        group.execute(
                 group.putExtents("b", Versioning.UNVERSIONED, new ExtentSlice(last, other, TestGroup.GROUP, 1, 0, 1)));
         List<VolumeId> sought = List.of(other, new VolumeId(78));
 
@@ -171,10 +171,10 @@ class ReclaimQueriesTest {
         put("a");
         put("b");
         put("c");
-        group.tell(TestGroup.delete("a", null, Versioning.UNVERSIONED));
-        group.tell(TestGroup.delete("b", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("a", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("b", null, Versioning.UNVERSIONED));
         group.releaseAll();
-        group.tell(TestGroup.delete("c", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("c", null, Versioning.UNVERSIONED));
         group.releaseAll();
         group.releaseAll();
 

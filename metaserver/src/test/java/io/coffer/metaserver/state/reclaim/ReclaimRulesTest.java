@@ -53,29 +53,29 @@ class ReclaimRulesTest {
     @Test
     void aReplacedVersionIsReadableForAWhileAndThenReclaimed() throws RefusedException {
         ExtentSlice extent = group.extent(100);
-        VersionId version = group.tell(group.putExtents("k", OFF, extent)).version();
-        group.tell(TestGroup.put("k", "new"));
+        VersionId version = group.execute(group.putExtents("k", OFF, extent)).version();
+        group.execute(TestGroup.put("k", "new"));
         ObjectQuery.ReadRuns read = new ObjectQuery.ReadRuns(PARTITION, "k", version, 10, 20);
         group.pass(StateLimits.RETIRE_GRACE.toMillis() - 1);
-        assertThat(group.tell(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(0, false));
+        assertThat(group.execute(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(0, false));
         assertThat(group.ask(read).runs()).hasSize(1);
         assertThat(group.due()).isEmpty();
         group.pass(1);
-        assertThat(group.tell(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(1, false));
+        assertThat(group.execute(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(1, false));
         assertThat(TestGroup.refusal(() -> group.ask(read))).isEqualTo(Refusal.NO_SUCH_KEY);
         assertThat(group.due()).containsExactly(extent);
         assertThat(unreferenced(extent)).as("it is about to be reclaimed").isEmpty();
-        group.tell(new ReclaimCommand.ForgetExtents(List.of(extent.extent())));
+        group.execute(new ReclaimCommand.ForgetExtents(List.of(extent.extent())));
         assertThat(group.due()).isEmpty();
         assertThat(unreferenced(extent)).hasSize(1);
-        group.tell(new ReclaimCommand.ForgetExtents(List.of(extent.extent())));
+        group.execute(new ReclaimCommand.ForgetExtents(List.of(extent.extent())));
     }
 
     @Test
     void anotherKeysReaderDoesNotFindARemovedVersion() throws RefusedException {
         VersionId version =
-                group.tell(group.putExtents("k", OFF, group.extent(100))).version();
-        group.tell(TestGroup.delete("k", null, OFF));
+                group.execute(group.putExtents("k", OFF, group.extent(100))).version();
+        group.execute(TestGroup.delete("k", null, OFF));
         assertThat(TestGroup.refusal(() -> group.ask(new ObjectQuery.ReadRuns(PARTITION, "l", version, 0, 1))))
                 .isEqualTo(Refusal.NO_SUCH_KEY);
     }
@@ -84,12 +84,12 @@ class ReclaimRulesTest {
     void anExtentInUseIsNotForgotten() throws RefusedException {
         ExtentSlice used = group.extent(100);
         ExtentSlice free = group.extent(100);
-        group.tell(group.putExtents("k", OFF, used));
-        group.tell(group.putExtents("l", OFF, free));
-        group.tell(TestGroup.delete("l", null, OFF));
+        group.execute(group.putExtents("k", OFF, used));
+        group.execute(group.putExtents("l", OFF, free));
+        group.execute(TestGroup.delete("l", null, OFF));
         group.releaseAll();
         assertThat(TestGroup.refusal(
-                        () -> group.tell(new ReclaimCommand.ForgetExtents(List.of(free.extent(), used.extent())))))
+                        () -> group.execute(new ReclaimCommand.ForgetExtents(List.of(free.extent(), used.extent())))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(group.due()).containsExactly(free);
     }
@@ -97,15 +97,15 @@ class ReclaimRulesTest {
     @Test
     void releasingIsDoneInBoundedSteps() throws RefusedException {
         for (int i = 0; i < 10; i++) {
-            group.tell(group.putExtents("k" + i, OFF, group.extent(1), group.extent(1), group.extent(1)));
-            group.tell(TestGroup.delete("k" + i, null, OFF));
+            group.execute(group.putExtents("k" + i, OFF, group.extent(1), group.extent(1), group.extent(1)));
+            group.execute(TestGroup.delete("k" + i, null, OFF));
         }
         group.pass(StateLimits.RETIRE_GRACE.toMillis());
-        assertThat(group.tell(new ReclaimCommand.ReleaseParts(7))).isEqualTo(new ReleasedReply(3, true));
+        assertThat(group.execute(new ReclaimCommand.ReleaseParts(7))).isEqualTo(new ReleasedReply(3, true));
         assertThat(group.due()).hasSize(9);
-        assertThat(group.tell(new ReclaimCommand.ReleaseParts(Integer.MAX_VALUE)))
+        assertThat(group.execute(new ReclaimCommand.ReleaseParts(Integer.MAX_VALUE)))
                 .isEqualTo(new ReleasedReply(7, false));
-        assertThat(group.tell(new ReclaimCommand.ReleaseParts(-1))).isEqualTo(new ReleasedReply(0, false));
+        assertThat(group.execute(new ReclaimCommand.ReleaseParts(-1))).isEqualTo(new ReleasedReply(0, false));
     }
 
     /** Where the queue's head has passed everything, what comes in the same millisecond is still found. */
@@ -113,11 +113,11 @@ class ReclaimRulesTest {
     void whatIsQueuedInTheMomentOfTheLastReleaseIsFound() throws RefusedException {
         group.pass(1);
         for (int i = 0; i < 3; i++) {
-            assertThat(group.tell(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(0, false));
+            assertThat(group.execute(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(0, false));
             discardAPart();
-            assertThat(group.tell(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(1, false));
+            assertThat(group.execute(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(1, false));
             ExtentSlice due = group.due().getFirst();
-            group.tell(new ReclaimCommand.ForgetExtents(List.of(due.extent())));
+            group.execute(new ReclaimCommand.ForgetExtents(List.of(due.extent())));
             assertThat(group.due()).isEmpty();
         }
     }
@@ -125,11 +125,11 @@ class ReclaimRulesTest {
     /** Its content is to be released at once. */
     private void discardAPart() throws RefusedException {
         UploadId upload = group.upload();
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION, "k", upload, TestGroup.OWNER, TestGroup.OWNER, ObjectAttributes.EMPTY, null, null));
-        group.tell(new UploadCommand.PutPart(
+        group.execute(new UploadCommand.PutPart(
                 PARTITION, "k", upload, 1, TestGroup.ETAG, 100, null, new Payload.Extents(List.of(group.extent(100)))));
-        group.tell(new UploadCommand.AbortUpload(PARTITION, "k", upload));
+        group.execute(new UploadCommand.AbortUpload(PARTITION, "k", upload));
     }
 
     @Test
@@ -137,13 +137,13 @@ class ReclaimRulesTest {
         ExtentSlice first = group.extent(1);
         ExtentSlice second = group.extent(1);
         for (ExtentSlice extent : List.of(first, second)) {
-            group.tell(group.putExtents("k", OFF, extent));
-            group.tell(TestGroup.delete("k", null, OFF));
+            group.execute(group.putExtents("k", OFF, extent));
+            group.execute(TestGroup.delete("k", null, OFF));
             group.releaseAll();
         }
-        group.tell(new ReclaimCommand.ForgetExtents(List.of(second.extent())));
+        group.execute(new ReclaimCommand.ForgetExtents(List.of(second.extent())));
         group.pass(1000);
-        group.tell(new ReclaimCommand.ForgetExtents(List.of()));
+        group.execute(new ReclaimCommand.ForgetExtents(List.of()));
         group.restart();
         assertThat(group.due()).containsExactly(first);
     }
@@ -153,8 +153,8 @@ class ReclaimRulesTest {
         ExtentSlice first = group.extent(1);
         ExtentSlice second = group.extent(1);
         for (ExtentSlice extent : List.of(second, first)) {
-            group.tell(group.putExtents("k", OFF, extent));
-            group.tell(TestGroup.delete("k", null, OFF));
+            group.execute(group.putExtents("k", OFF, extent));
+            group.execute(TestGroup.delete("k", null, OFF));
             group.releaseAll();
         }
         assertThat(group.due()).containsExactly(second, first);
@@ -170,13 +170,13 @@ class ReclaimRulesTest {
     void onlyAnUnusedExtentIsPostponedAndItStaysKnownUntilItIsForgotten() throws RefusedException {
         ExtentSlice extent = group.extent(100);
         ReclaimCommand.PostponeExtents postpone = new ReclaimCommand.PostponeExtents(List.of(extent.extent()));
-        group.tell(group.putExtents("k", OFF, extent));
-        assertThat(TestGroup.refusal(() -> group.tell(postpone))).isEqualTo(Refusal.INVALID_ARGUMENT);
-        group.tell(TestGroup.delete("k", null, OFF));
+        group.execute(group.putExtents("k", OFF, extent));
+        assertThat(TestGroup.refusal(() -> group.execute(postpone))).isEqualTo(Refusal.INVALID_ARGUMENT);
+        group.execute(TestGroup.delete("k", null, OFF));
         group.releaseAll();
 
-        group.tell(postpone);
-        group.tell(postpone);
+        group.execute(postpone);
+        group.execute(postpone);
         group.restart();
 
         assertThat(group.due()).isEmpty();
@@ -184,7 +184,7 @@ class ReclaimRulesTest {
         assertThat(group.ask(new ReclaimQuery.ListPostponed(extent.volume(), null, 9))
                         .extents())
                 .containsExactly(extent);
-        group.tell(new ReclaimCommand.ForgetExtents(postpone.extents()));
+        group.execute(new ReclaimCommand.ForgetExtents(postpone.extents()));
         assertThat(group.ask(new ReclaimQuery.GetReclaimBacklog()).postponedVolumes())
                 .isEmpty();
     }

@@ -107,17 +107,17 @@ final class ExactRollbackTest {
     }
 
     private ObjectVersion put(String key, String content) throws RefusedException {
-        group.tell(TestGroup.put(key, content));
+        group.execute(TestGroup.put(key, content));
         return group.get(key).version();
     }
 
     private void rename(String from, String to) throws RefusedException {
-        group.tell(new ObjectCommand.RenameObject(
+        group.execute(new ObjectCommand.RenameObject(
                 PARTITION, from, null, ObjectCondition.NONE, to, ObjectCondition.NONE, ANY, OWNER, null));
     }
 
     private void moveToCold(String key, VersionId version) throws RefusedException {
-        group.tell(new TierCommand.SetClasses(PARTITION, List.of(new ClassChange(key, version, 0, COLD, "COLD"))));
+        group.execute(new TierCommand.SetClasses(PARTITION, List.of(new ClassChange(key, version, 0, COLD, "COLD"))));
     }
 
     private void assertBytes(long live, long kept) throws RefusedException {
@@ -148,7 +148,7 @@ final class ExactRollbackTest {
         windowed.set(Versioning.ENABLED);
         ObjectVersion good = put("key", "good");
         long moment = moment();
-        group.tell(TestGroup.delete("key", new VersionSelector.Exact(good.version()), ANY));
+        group.execute(TestGroup.delete("key", new VersionSelector.Exact(good.version()), ANY));
         windowed.keepsDates = false;
         rollBack(moment);
         assertThat(group.get("key").version())
@@ -166,7 +166,7 @@ final class ExactRollbackTest {
                     Provenance.of(Provenance.Source.COFFER, "").restored(new Restoration(1, date, false, false));
             ObjectVersion given = own.with(OWNER, own.attributes(), told);
             assertThatThrownBy(() ->
-                            group.tell(new ReplicaCommand.PutReplica(PARTITION, given, null, false, false, false)))
+                            group.execute(new ReplicaCommand.PutReplica(PARTITION, given, null, false, false, false)))
                     .hasMessageContaining("date");
         }
     }
@@ -175,7 +175,7 @@ final class ExactRollbackTest {
     void theBytesOfAnAppendThatIsRolledBackCountOnce() throws RefusedException {
         put("key", "good");
         long moment = moment();
-        group.tell(new ObjectCommand.AppendObject(
+        group.execute(new ObjectCommand.AppendObject(
                 PARTITION,
                 "key",
                 OWNER,
@@ -197,8 +197,8 @@ final class ExactRollbackTest {
         windowed.set(Versioning.ENABLED);
         VersionId id = put("key", "good").version();
         long moment = moment();
-        group.tell(TestGroup.delete("key", null, ANY));
-        group.tell(TestGroup.delete("key", null, ANY));
+        group.execute(TestGroup.delete("key", null, ANY));
+        group.execute(TestGroup.delete("key", null, ANY));
         long undo = rollBack(moment);
         assertThat(group.get("key").version().version()).isEqualTo(id);
         assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 4, 2, 0, 0L));
@@ -214,14 +214,14 @@ final class ExactRollbackTest {
         lockWith(null, 100);
         put("held", "good");
         put("free", "good");
-        group.tell(
+        group.execute(
                 TestValues.changeVersion(PARTITION, "held", VersionSelector.LATEST, new VersionChange.LegalHold(true)));
         long moment = windowed.now();
         lockWith(new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, 36_500, 0, null), 101);
         put("held", "bad");
         put("free", "bad");
         lockWith(new ObjectLock.DefaultRetention(RetentionMode.COMPLIANCE, 36_500, 0, null), 102);
-        group.tell(new RollBackKeys(PARTITION, 102, moment, OWNER, true, windowed.differences(moment, ""), true));
+        group.execute(new RollBackKeys(PARTITION, 102, moment, OWNER, true, windowed.differences(moment, ""), true));
 
         assertThat(List.of(group.body("held"), group.body("free"))).containsOnly("good");
         assertThat(group.get("held").version().attributes().lock()).isEqualTo(VersionLock.NONE.withHold(true));
@@ -230,7 +230,7 @@ final class ExactRollbackTest {
 
     private void lockWith(ObjectLock.DefaultRetention standard, long revision) throws RefusedException {
         RecoveryWindow running = RecoveryWindow.ofLength(DAY).withPins(0, revision);
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 BUCKET,
                 PARTITION.partition(),
                 new PartitionSettings(
@@ -252,12 +252,12 @@ final class ExactRollbackTest {
         rollBack(rollBack(rollBack(moment)));
         assertBytes(5, 0);
 
-        group.tell(TestGroup.delete("key", new VersionSelector.Exact(original), ANY));
-        group.tell(TestGroup.delete(
+        group.execute(TestGroup.delete("key", new VersionSelector.Exact(original), ANY));
+        group.execute(TestGroup.delete(
                 "key", new VersionSelector.Exact(group.get("key").version().version()), ANY));
         assertBytes(1, 4);
         rollBack(moment);
-        group.tell(TestGroup.delete(
+        group.execute(TestGroup.delete(
                 "key", new VersionSelector.Exact(group.get("key").version().version()), ANY));
         group.pass(2 * DAY);
         group.releaseAll();
@@ -325,7 +325,7 @@ final class ExactRollbackTest {
         put("key", "lost");
         long moment = moment();
         put("key", "readable");
-        group.tell(TestGroup.delete("key", new VersionSelector.Exact(older), ANY));
+        group.execute(TestGroup.delete("key", new VersionSelector.Exact(older), ANY));
         windowed.beginRollback();
         windowed.rollBack(moment, windowed.differences(moment, "").subList(1, 2));
 

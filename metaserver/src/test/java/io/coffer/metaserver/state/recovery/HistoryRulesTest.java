@@ -68,7 +68,7 @@ final class HistoryRulesTest {
         group = TestGroup.bucket(directory);
         windowed = new WindowedGroup(group);
         windowed.set(WINDOW);
-        first = group.tell(TestGroup.put("key", "good")).version();
+        first = group.execute(TestGroup.put("key", "good")).version();
         moment = windowed.now();
     }
 
@@ -80,16 +80,16 @@ final class HistoryRulesTest {
 
     @Test
     void neitherAWrongClockNorNewLeadersEndTheWindowEarly() throws RefusedException {
-        group.tell(TestGroup.put("key", "bad"));
+        group.execute(TestGroup.put("key", "bad"));
         for (int i = 0; i < 10; i++) {
             group.setAhead(365 * DAY);
             group.changeLeader();
             group.releaseAll();
         }
         group.pass(DAY - 1000);
-        group.tell(new ReclaimCommand.ReleaseParts(100));
+        group.execute(new ReclaimCommand.ReleaseParts(100));
         group.setAhead(DAY);
-        group.tell(new ReclaimCommand.ReleaseParts(100));
+        group.execute(new ReclaimCommand.ReleaseParts(100));
         assertThat(then()).isEqualTo("good");
 
         group.releaseAll();
@@ -99,10 +99,10 @@ final class HistoryRulesTest {
     @Test
     void aListingGivesAnArrivalToTheCopyOfARollbackFromBeforeVersion8() throws RefusedException {
         group.pass(1000);
-        group.tell(TestGroup.put("key", "bad"));
+        group.execute(TestGroup.put("key", "bad"));
         windowed.beginRollback();
         windowed.rollBack(moment, windowed.differences(moment, ""));
-        group.tell(new RaiseGroupVersion(KnownVersions.RELEASE_0_5));
+        group.execute(new RaiseGroupVersion(KnownVersions.RELEASE_0_5));
         assertThat(listedArrival()).isPositive();
     }
 
@@ -117,13 +117,13 @@ final class HistoryRulesTest {
 
     @Test
     void aPurgeFromAClockThatIsAheadSparesLaterRemovals() throws RefusedException {
-        group.tell(TestGroup.put("key", "later"));
+        group.execute(TestGroup.put("key", "later"));
         windowed.set(WINDOW.purgedUntil(Long.MAX_VALUE));
         assertThat(refusal(this::then)).isEqualTo(Refusal.OUTSIDE_WINDOW);
         moment = windowed.now();
-        group.tell(TestGroup.put("key", "bad"));
+        group.execute(TestGroup.put("key", "bad"));
         group.pass(1000);
-        group.tell(new ReclaimCommand.ReleaseParts(100));
+        group.execute(new ReclaimCommand.ReleaseParts(100));
 
         assertThat(then()).isEqualTo("later");
         assertThat(group.usage().keptVersions()).isOne();
@@ -132,7 +132,7 @@ final class HistoryRulesTest {
     @Test
     void aPinOutlastsTheWindow() throws RefusedException {
         windowed.set(RecoveryWindow.NONE.withPins(moment, 0));
-        group.tell(TestGroup.put("key", "bad"));
+        group.execute(TestGroup.put("key", "bad"));
         group.pass(10 * DAY);
         group.releaseAll();
         assertThat(then()).isEqualTo("good");
@@ -145,7 +145,7 @@ final class HistoryRulesTest {
     @Test
     void aWindowThatWasOffShowsNothingFromBefore() throws RefusedException {
         windowed.set(RecoveryWindow.NONE);
-        group.tell(TestGroup.put("key", "unrecorded"));
+        group.execute(TestGroup.put("key", "unrecorded"));
         windowed.set(WINDOW);
 
         assertThat(refusal(this::then)).isEqualTo(Refusal.OUTSIDE_WINDOW);
@@ -153,8 +153,8 @@ final class HistoryRulesTest {
 
     @Test
     void aViewIsTheSourceOfCopiesAndTakesNoCommand() throws RefusedException {
-        group.tell(TestGroup.put("key", "bad"));
-        group.tell(TestGroup.put(
+        group.execute(TestGroup.put("key", "bad"));
+        group.execute(TestGroup.put(
                 "copy",
                 4,
                 new Payload.Shared(WindowedGroup.at(moment), "key", first, 0, 4),
@@ -162,14 +162,14 @@ final class HistoryRulesTest {
                 Versioning.UNVERSIONED));
 
         assertThat(group.body("copy")).isEqualTo("good");
-        assertThat(refusal(() -> group.tell(new ObjectCommand.DeleteObject(
+        assertThat(refusal(() -> group.execute(new ObjectCommand.DeleteObject(
                         WindowedGroup.at(moment), TestGroup.target("key", null), Versioning.UNVERSIONED, OWNER))))
                 .isEqualTo(Refusal.READ_ONLY_VIEW);
     }
 
     @Test
     void aDownloadOutlivesTheRemovalOfItsVersion() throws RefusedException {
-        group.tell(TestGroup.put("key", "bad"));
+        group.execute(TestGroup.put("key", "bad"));
 
         assertThat(TestGroup.text(group.ask(new ObjectQuery.ReadRuns(PARTITION, "key", first, 2, 2))
                         .runs()))
@@ -178,7 +178,7 @@ final class HistoryRulesTest {
 
     @Test
     void appendsRenamesAndRollbacksCountTheirBytesOnce() throws RefusedException {
-        group.tell(new ObjectCommand.AppendObject(
+        group.execute(new ObjectCommand.AppendObject(
                 PARTITION,
                 "key",
                 OWNER,
@@ -191,7 +191,7 @@ final class HistoryRulesTest {
                 WriteCondition.NONE,
                 Versioning.UNVERSIONED,
                 -1));
-        group.tell(new ObjectCommand.RenameObject(
+        group.execute(new ObjectCommand.RenameObject(
                 PARTITION,
                 "key",
                 null,
@@ -204,7 +204,7 @@ final class HistoryRulesTest {
         assertThat(group.usage()).isEqualTo(new UsageReply(1, 1, 0, 0, 10, 2, 0, 0L));
 
         long renamed = windowed.now();
-        group.tell(TestGroup.delete("other", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("other", null, Versioning.UNVERSIONED));
         assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0, 3, 10, 0L));
 
         windowed.beginRollback();
@@ -215,13 +215,13 @@ final class HistoryRulesTest {
     @Test
     void aRollbackSparesLaterWritesAndEndsWithItsSuccessor() throws RefusedException {
         long former = windowed.beginRollback();
-        group.tell(TestGroup.put("key", "newer"));
+        group.execute(TestGroup.put("key", "newer"));
         List<KeyDifference> differences = windowed.differences(moment, "");
 
         assertThat(windowed.rollBack(moment, differences).overtaken()).containsExactly(0);
         windowed.beginRollback();
         assertThat(refusal(() ->
-                        group.tell(new RollBackKeys(PARTITION, former, moment, OWNER, false, differences, false))))
+                        group.execute(new RollBackKeys(PARTITION, former, moment, OWNER, false, differences, false))))
                 .isEqualTo(Refusal.PRECONDITION_FAILED);
         assertThat(group.body("key")).isEqualTo("newer");
     }
@@ -229,11 +229,11 @@ final class HistoryRulesTest {
     @Test
     void aReplicaWithTheIdAndTheEtagOfADeletedVersionIsNotTakenForIt() throws RefusedException {
         windowed.set(Versioning.ENABLED);
-        VersionId id = group.tell(TestGroup.put("key", "true")).version();
+        VersionId id = group.execute(TestGroup.put("key", "true")).version();
         ObjectVersion description = group.get("key").version();
         moment = windowed.now();
-        group.tell(TestGroup.delete("key", new VersionSelector.Exact(id), Versioning.ENABLED));
-        group.tell(new ReplicaCommand.PutReplica(
+        group.execute(TestGroup.delete("key", new VersionSelector.Exact(id), Versioning.ENABLED));
+        group.execute(new ReplicaCommand.PutReplica(
                 PARTITION,
                 description,
                 new Payload.Inline(StandardCharsets.UTF_8.encode("fake")),
@@ -251,9 +251,9 @@ final class HistoryRulesTest {
 
     @Test
     void aRollbackRemovesNoLockedVersion() throws RefusedException {
-        group.tell(TestGroup.put("key", "held"));
+        group.execute(TestGroup.put("key", "held"));
         RecoveryWindow running = WINDOW.withPins(moment, 1);
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 BUCKET,
                 PARTITION.partition(),
                 new PartitionSettings(
@@ -264,9 +264,10 @@ final class HistoryRulesTest {
                         List.of(),
                         running,
                         false)));
-        group.tell(TestValues.changeVersion(PARTITION, "key", VersionSelector.NULL, new VersionChange.LegalHold(true)));
+        group.execute(
+                TestValues.changeVersion(PARTITION, "key", VersionSelector.NULL, new VersionChange.LegalHold(true)));
 
-        group.tell(new RollBackKeys(PARTITION, 1, moment, OWNER, false, windowed.differences(moment, ""), false));
+        group.execute(new RollBackKeys(PARTITION, 1, moment, OWNER, false, windowed.differences(moment, ""), false));
 
         assertThat(group.body("key")).isEqualTo("good");
         assertThat(TestGroup.text(group.get("key", VersionSelector.NULL, new ByteSelection.Range(0, 4))
@@ -287,9 +288,9 @@ final class HistoryRulesTest {
     @Test
     void aCopyFromAViewDoesNotTakeOverTheBytesOfAReplicaWithTheSameId() throws RefusedException {
         ObjectVersion description = group.get("key").version();
-        group.tell(TestGroup.delete("key", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("key", null, Versioning.UNVERSIONED));
         windowed.set(Versioning.ENABLED);
-        group.tell(new ReplicaCommand.PutReplica(
+        group.execute(new ReplicaCommand.PutReplica(
                 PARTITION,
                 description,
                 new Payload.Inline(StandardCharsets.UTF_8.encode("more")),
@@ -306,7 +307,7 @@ final class HistoryRulesTest {
     private VersionId copyOntoItself(PartitionRef from, VersionId version, ObjectAttributes attributes)
             throws RefusedException {
         Payload shared = new Payload.Shared(from, "key", version, 0, 4);
-        return group.tell(new ObjectCommand.PutObject(
+        return group.execute(new ObjectCommand.PutObject(
                         PARTITION,
                         "key",
                         OWNER,

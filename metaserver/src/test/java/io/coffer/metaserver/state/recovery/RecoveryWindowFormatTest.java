@@ -42,9 +42,9 @@ final class RecoveryWindowFormatTest {
         try (TestGroup group = TestGroup.bucket(directory)) {
             WindowedGroup windowed = new WindowedGroup(group);
             windowed.set(RecoveryWindow.ofLength(1000));
-            group.tell(TestGroup.put("k", "a"));
+            group.execute(TestGroup.put("k", "a"));
             long moment = windowed.now();
-            group.tell(TestGroup.put("k", "bb"));
+            group.execute(TestGroup.put("k", "bb"));
             windowed.beginRollback();
             windowed.rollBack(moment, windowed.differences(moment, ""));
 
@@ -73,8 +73,9 @@ final class RecoveryWindowFormatTest {
     @Test
     void aDeletedBucketWithAViewKeepsItsFormat() throws RefusedException {
         try (TestGroup group = TestGroup.system(directory)) {
-            group.tell(new AccountCommand.CreateAccount(TestGroup.OWNER, "id", "owner", "", false));
-            BucketId id = group.tell(TestValues.createBucket("b", "b", TestGroup.OWNER, "r", "", BucketSettings.UNSET))
+            group.execute(new AccountCommand.CreateAccount(TestGroup.OWNER, "id", "owner", "", false));
+            BucketId id = group.execute(
+                            TestValues.createBucket("b", "b", TestGroup.OWNER, "r", "", BucketSettings.UNSET))
                     .bucket()
                     .id();
             for (Command<?> command : List.<Command<?>>of(
@@ -83,7 +84,7 @@ final class RecoveryWindowFormatTest {
                     new WindowCommand.CreateView(id, "v", 1000 * group.nowMillis(), 5),
                     new BucketCommand.BeginBucketDeletion(id),
                     new BucketCommand.FinishBucketDeletion(id))) {
-                group.tell(command);
+                group.execute(command);
             }
 
             assertThat(group.rows("requests").stream()
@@ -168,16 +169,17 @@ final class RecoveryWindowFormatTest {
     @Test
     void aRollbackKeepsItsBytes() throws RefusedException {
         try (TestGroup group = TestGroup.system(directory)) {
-            group.tell(new AccountCommand.CreateAccount(TestGroup.OWNER, "id", "owner", "", false));
-            BucketId id = group.tell(TestValues.createBucket("b", "b", TestGroup.OWNER, "r", "", BucketSettings.UNSET))
+            group.execute(new AccountCommand.CreateAccount(TestGroup.OWNER, "id", "owner", "", false));
+            BucketId id = group.execute(
+                            TestValues.createBucket("b", "b", TestGroup.OWNER, "r", "", BucketSettings.UNSET))
                     .bucket()
                     .id();
-            group.tell(new BucketCommand.ActivateBucket(id));
-            group.tell(new WindowCommand.SetWindow(id, 1000));
-            group.tell(new BucketCommand.SetBucketDocument(id, DocumentKind.LIFECYCLE, ByteBuffer.allocate(0)));
+            group.execute(new BucketCommand.ActivateBucket(id));
+            group.execute(new WindowCommand.SetWindow(id, 1000));
+            group.execute(new BucketCommand.SetBucketDocument(id, DocumentKind.LIFECYCLE, ByteBuffer.allocate(0)));
             WindowCommand start = new WindowCommand.StartRollback(
                     id, new RollbackOrder(1000 * group.nowMillis(), "p", true, 0, "", "a", true, false, false, false));
-            long rollback = group.tell(start).bucket().window().rollback();
+            long rollback = group.execute(start).bucket().window().rollback();
             WindowCommand note = new WindowCommand.NoteRollback(
                     id,
                     rollback,
@@ -189,7 +191,7 @@ final class RecoveryWindowFormatTest {
                             .plusOvertaken("o")
                             .at("k", 7),
                     "x");
-            group.tell(note);
+            group.execute(note);
 
             Stream<String> commands = Stream.of(start, note, new WindowCommand.CancelRollback(id, rollback))
                     .map(command -> HexFormat.of()

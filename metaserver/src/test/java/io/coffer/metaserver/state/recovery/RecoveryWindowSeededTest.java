@@ -138,7 +138,7 @@ final class RecoveryWindowSeededTest {
                     }
                 }
             }
-            group.tell(new ObjectCommand.PurgePartition(BUCKET, PARTITION.partition(), Query.BEGIN, 1000, 0));
+            group.execute(new ObjectCommand.PurgePartition(BUCKET, PARTITION.partition(), Query.BEGIN, 1000, 0));
             assertThat(answers(WindowedGroup.at(pasts.getLast().moment())))
                     .isEqualTo(pasts.getLast().answers());
             pass(2 * WINDOW);
@@ -146,7 +146,7 @@ final class RecoveryWindowSeededTest {
             windowed.set(RecoveryWindow.NONE);
             group.pass(2 * WINDOW);
             group.releaseAll();
-            group.tell(new ReclaimCommand.ForgetExtents(
+            group.execute(new ReclaimCommand.ForgetExtents(
                     group.due().stream().map(ExtentSlice::extent).toList()));
             // Replicas leave the rows 09 and 0a of the change log.
             assertThat(group.rows("requests")).allMatch(row -> row.matches("(PARTITIONS|COUNTERS|RECLAIM 0[9a]).*"));
@@ -159,7 +159,7 @@ final class RecoveryWindowSeededTest {
         void pass(long millis) throws RefusedException {
             group.pass(millis);
             elapsed += millis;
-            while (group.tell(new ReclaimCommand.ReleaseParts(7)).more()) {}
+            while (group.execute(new ReclaimCommand.ReleaseParts(7)).more()) {}
             long earliest = windowed.history().earliestMicros();
             for (Past past : pasts) {
                 if (past.moment() < earliest) {
@@ -213,7 +213,7 @@ final class RecoveryWindowSeededTest {
                 case 7 -> completion(key, payload);
                 default -> TestGroup.put(key, Long.BYTES, payload, WriteCondition.NONE, ANY);
             };
-            assertThat(refusal(() -> group.tell(command)))
+            assertThat(refusal(() -> group.execute(command)))
                     .isIn(null, Refusal.NO_SUCH_KEY, Refusal.INVALID_BUCKET_STATE);
         }
 
@@ -251,9 +251,9 @@ final class RecoveryWindowSeededTest {
 
         Command<?> completion(String key, Payload payload) throws RefusedException {
             UploadId upload = group.upload();
-            group.tell(new UploadCommand.CreateUpload(
+            group.execute(new UploadCommand.CreateUpload(
                     PARTITION, key, upload, OWNER, OWNER, ObjectAttributes.EMPTY, null, null));
-            group.tell(new UploadCommand.PutPart(PARTITION, key, upload, 1, ETAG, Long.BYTES, null, payload));
+            group.execute(new UploadCommand.PutPart(PARTITION, key, upload, 1, ETAG, Long.BYTES, null, payload));
             return new UploadCommand.CompleteUpload(
                     PARTITION, key, upload, List.of(new PartName(1, ETAG, null)), -1, null, WriteCondition.NONE, ANY);
         }

@@ -40,7 +40,7 @@ public final class WindowedGroup {
     WindowedGroup(TestGroup group, int version) throws RefusedException {
         this.group = group;
         this.keepsDates = version >= KnownVersions.RELEASE_0_5;
-        group.tell(new RaiseGroupVersion(version));
+        group.execute(new RaiseGroupVersion(version));
     }
 
     public static PartitionRef at(long moment) {
@@ -54,7 +54,7 @@ public final class WindowedGroup {
 
     public void set(RecoveryWindow next) throws RefusedException {
         window = next;
-        group.tell(new PartitionCommand.ApplySettings(
+        group.execute(new PartitionCommand.ApplySettings(
                 BUCKET,
                 PARTITION.partition(),
                 new PartitionSettings(
@@ -88,7 +88,7 @@ public final class WindowedGroup {
     }
 
     RolledBackReply rollBack(long moment, List<KeyDifference> differences) throws RefusedException {
-        return group.tell(
+        return group.execute(
                 new RollBackKeys(PARTITION, window.rollback(), moment, OWNER, false, differences, keepsDates));
     }
 }

@@ -60,11 +60,11 @@ final class SearchCostTest {
                             new ObjectAttributes(Map.of(), pairs).withTags(pairs));
         }
         Subscription index = new Subscription(Subscription.SEARCH, ByteBuffer.wrap(Keys.number(1)), true, 0);
-        metadata.tell(
+        metadata.execute(
                 GROUP,
                 new ChangeCommand.SetSubscriptions(
                         bucket.id(), bucket.partitions().getFirst().id(), 1, List.of(index)));
-        assertThat(metadata.tell(GROUP, new UpdateSearchIndex(bucket.id(), 4000))
+        assertThat(metadata.execute(GROUP, new UpdateSearchIndex(bucket.id(), 4000))
                         .complete())
                 .isTrue();
     }
@@ -107,8 +107,8 @@ final class SearchCostTest {
     @Test
     void anObjectWithManyPairsHasFewEntriesAndIsStillFound() {
         for (int version = KnownVersions.FIRST + 1; version <= KnownVersions.RELEASE_0_4; version++) {
-            metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
-            metadata.tell(GROUP, new RaiseGroupVersion(version));
+            metadata.execute(new ClusterCommand.RaiseClusterVersion(version));
+            metadata.execute(GROUP, new RaiseGroupVersion(version));
         }
         Map<String, String> pairs = new HashMap<>(Map.of("all", "yes"));
         IntStream.range(0, 100).forEach(i -> pairs.put("p" + i, "v"));
@@ -121,7 +121,7 @@ final class SearchCostTest {
                             new Payload.Inline(ByteBuffer.allocate(i)),
                             new ObjectAttributes(Map.of(), pairs));
         }
-        assertThat(metadata.tell(GROUP, new UpdateSearchIndex(bucket.id(), 4000))
+        assertThat(metadata.execute(GROUP, new UpdateSearchIndex(bucket.id(), 4000))
                         .waiting())
                 .isZero();
 

@@ -43,13 +43,13 @@ final class SearchIndexFormatTest {
                         new ObjectAttributes(Map.of(), Map.of("by", "ann")).withTags(Map.of("colour", "red")));
         metadata.given().object(bucket, "b", 1);
         Subscription index = new Subscription(Subscription.SEARCH, ByteBuffer.wrap(Keys.number(1)), true, 0);
-        metadata.tell(
+        metadata.execute(
                 GROUP,
                 new ChangeCommand.SetSubscriptions(
                         bucket.id(), bucket.partitions().getFirst().id(), 1, List.of(index)));
         UpdateSearchIndex step = new UpdateSearchIndex(bucket.id(), 1);
 
-        assertThat(metadata.tell(GROUP, step)).isEqualTo(new SearchIndexState(true, false, true, 1, 0));
+        assertThat(metadata.execute(GROUP, step)).isEqualTo(new SearchIndexState(true, false, true, 1, 0));
 
         assertThat(HexFormat.of().formatHex(MetadataCodec.encode(step).toByteArray()))
                 .isEqualTo("a2290408011001");

@@ -106,7 +106,7 @@ final class SplitRowsFormatTest {
         metadata.splits().cut("photos", "m");
         PartitionId lower = metadata.bucket("photos").partitions().getFirst().id();
         PartitionCommand.ReopenPartition reopen = new PartitionCommand.ReopenPartition(bucket, lower, 0, 5);
-        metadata.tell(PARENT, reopen);
+        metadata.execute(PARENT, reopen);
 
         assertThat(partitionRow(lower)).isEqualTo("0801120908021a016d200128022a0218014805");
         assertThat(Stream.of(
@@ -121,7 +121,7 @@ final class SplitRowsFormatTest {
 
     @Test
     void theRecordsOfRenamesKeepTheirBytes() {
-        metadata.tell(PARENT, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        metadata.execute(PARENT, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         Bucket bucket = metadata.given().bucket("photos", TestGroup.OWNER);
         List.of("a", "z").forEach(key -> metadata.given().object(bucket, key, 10));
         Partition whole = bucket.partitions().getFirst();
@@ -134,11 +134,12 @@ final class SplitRowsFormatTest {
         TransferCommand.ReserveSource reserve = new TransferCommand.ReserveSource(
                 rename(ref, "a", version, new ClientToken(7, 8, ByteBuffer.allocate(1))));
 
-        metadata.tell(PARENT, rename(ref, "z", null, null));
-        metadata.tell(PARENT, reserve);
-        metadata.tell(PARENT, new SplitCommand.BeginCut(ref, ""));
-        String key = metadata.tell(PARENT, new SplitCommand.CountCut(10)).cut().key();
-        metadata.tell(
+        metadata.execute(PARENT, rename(ref, "z", null, null));
+        metadata.execute(PARENT, reserve);
+        metadata.execute(PARENT, new SplitCommand.BeginCut(ref, ""));
+        String key =
+                metadata.execute(PARENT, new SplitCommand.CountCut(10)).cut().key();
+        metadata.execute(
                 PARENT,
                 new SplitCommand.ForkGroup(new Fork(
                         PARENT, new GroupId(100), new PartitionId(2), new PartitionId(3), List.of(bucket.id()), key)));
@@ -162,7 +163,7 @@ final class SplitRowsFormatTest {
 
     @Test
     void theRecordOfASecondStepKeepsItsBytes() {
-        metadata.tell(PARENT, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
+        metadata.execute(PARENT, new RaiseGroupVersion(KnownVersions.RELEASE_0_4));
         Bucket bucket = metadata.given().bucket("photos", TestGroup.OWNER);
         metadata.given().object(bucket, "a", 10);
         Partition whole = bucket.partitions().getFirst();
@@ -172,7 +173,7 @@ final class SplitRowsFormatTest {
                 .version()
                 .version();
 
-        metadata.tell(
+        metadata.execute(
                 PARENT,
                 new TransferCommand.FinishRename(
                         rename(ref, "a", version, new ClientToken(7, 8, ByteBuffer.allocate(1)))));

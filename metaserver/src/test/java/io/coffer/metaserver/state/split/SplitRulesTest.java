@@ -71,9 +71,9 @@ final class SplitRulesTest {
     }
 
     private Cut count(int rows) {
-        SplitState state = metadata.tell(PARENT, new SplitCommand.BeginCut(ref, ""));
+        SplitState state = metadata.execute(PARENT, new SplitCommand.BeginCut(ref, ""));
         while (state.cut() != null && !state.cut().isCounted()) {
-            state = metadata.tell(PARENT, new SplitCommand.CountCut(rows));
+            state = metadata.execute(PARENT, new SplitCommand.CountCut(rows));
         }
         return state.cut();
     }
@@ -88,14 +88,14 @@ final class SplitRulesTest {
     @Test
     void writesAtTheCursorAndAtTheCutAreCountedOnce() {
         put("a", "b", "c", "m");
-        assertThat(metadata.tell(PARENT, new SplitCommand.BeginCut(ref, "m")).cut())
+        assertThat(metadata.execute(PARENT, new SplitCommand.BeginCut(ref, "m")).cut())
                 .isNotNull();
-        assertThat(metadata.tell(PARENT, new SplitCommand.CountCut(1)).cut().countedUntil())
+        assertThat(metadata.execute(PARENT, new SplitCommand.CountCut(1)).cut().countedUntil())
                 .isEqualTo("b");
         for (String key : List.of("a", "b", "c")) {
             metadata.given().object(bucket, key, 100);
         }
-        metadata.tell(PARENT, new SplitCommand.CountCut(10));
+        metadata.execute(PARENT, new SplitCommand.CountCut(10));
         metadata.given().object(bucket, "m", 7);
 
         splits.cut("photos", "m");
@@ -164,20 +164,20 @@ final class SplitRulesTest {
     @Test
     void theUseOfAQuotaIsDividedAndItsRoomStaysWithTheParent() {
         put("a", "y", "z");
-        Quota quota = metadata.tell(new QuotaCommand.SetQuota(
+        Quota quota = metadata.execute(new QuotaCommand.SetQuota(
                         new QuotaHolder.OfBucket(bucket.id()),
                         new QuotaLimits(
                                 new Quantity(100, 10), QuotaLimits.UNLIMITED, 0, QuotaLimits.Authority.OPERATOR)))
                 .first()
                 .orElseThrow();
         Bucket charged =
-                metadata.tell(new QuotaCommand.ChargeBucket(bucket.id())).bucket();
-        metadata.tell(
+                metadata.execute(new QuotaCommand.ChargeBucket(bucket.id())).bucket();
+        metadata.execute(
                 PARENT,
                 new PartitionCommand.ApplySettings(
                         bucket.id(), whole.id(), charged.settings().partition()));
         Quantity room = new Quantity(70, 7);
-        metadata.tell(PARENT, new SetAllowance(quota.id(), room, false));
+        metadata.execute(PARENT, new SetAllowance(quota.id(), room, false));
 
         GroupId child = splits.cut("photos", "m");
 
@@ -194,13 +194,13 @@ final class SplitRulesTest {
     @Test
     void aCutIsCancelledIfItsBucketIsKeptWholeMeanwhile() {
         Fork fork = splits.pauseForCut("photos", "m");
-        metadata.tell(
+        metadata.execute(
                 new BucketCommand.SetBucketDocument(bucket.id(), DocumentKind.KEEP_WHOLE, ByteBuffer.allocate(0)));
 
-        assertThat(metadata.tell(new LayoutCommand.FinishSplit(
+        assertThat(metadata.execute(new LayoutCommand.FinishSplit(
                         fork, metadata.map().groups().get(PARENT).members())))
                 .isEqualTo(SplitStatus.CANCELLED);
-        metadata.tell(PARENT, new SplitCommand.EndFork(fork.child(), false));
+        metadata.execute(PARENT, new SplitCommand.EndFork(fork.child(), false));
 
         put("z");
         assertThat(metadata.bucket("photos").partitions()).containsExactly(whole);
@@ -211,8 +211,9 @@ final class SplitRulesTest {
         Fork fork = splits.pauseForCut("photos", "m");
         splits.finish(fork);
 
-        assertThat(metadata.tell(new LayoutCommand.CancelSplit(fork.child()))).isEqualTo(SplitStatus.FINISHED);
-        assertThat(metadata.tell(PARENT, new SplitCommand.ForkGroup(fork)).fork())
+        assertThat(metadata.execute(new LayoutCommand.CancelSplit(fork.child())))
+                .isEqualTo(SplitStatus.FINISHED);
+        assertThat(metadata.execute(PARENT, new SplitCommand.ForkGroup(fork)).fork())
                 .isNull();
     }
 }

@@ -64,25 +64,25 @@ final class StandInRulesTest {
     }
 
     private ExtentSlice put(String key, ExtentSlice slice) throws RefusedException {
-        group.tell(group.putExtents(key, Versioning.UNVERSIONED, slice));
+        group.execute(group.putExtents(key, Versioning.UNVERSIONED, slice));
         return slice;
     }
 
     private void copy(String from, String to, long offset, long length) throws RefusedException {
         Payload shared =
                 new Payload.Shared(PARTITION, from, group.get(from).version().version(), offset, length);
-        group.tell(TestGroup.put(to, length, shared, WriteCondition.NONE, Versioning.UNVERSIONED));
+        group.execute(TestGroup.put(to, length, shared, WriteCondition.NONE, Versioning.UNVERSIONED));
     }
 
     private void deleteForGood(String key) throws RefusedException {
-        group.tell(TestGroup.delete(key, null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete(key, null, Versioning.UNVERSIONED));
         group.releaseAll();
         group.pass(1);
     }
 
     private ReplaceStandIn replace(ExtentSlice standIn) throws RefusedException {
         ReplaceStandIn command = group.replacement(standIn.extent());
-        group.tell(command);
+        group.execute(command);
         return command;
     }
 
@@ -96,7 +96,7 @@ final class StandInRulesTest {
 
     private void assertRefused(Refusal refusal, Command<?> command) {
         List<String> before = group.rows("requests");
-        assertThat(TestGroup.refusal(() -> group.tell(command))).isEqualTo(refusal);
+        assertThat(TestGroup.refusal(() -> group.execute(command))).isEqualTo(refusal);
         assertThat(group.rows("requests")).isEqualTo(before);
     }
 
@@ -158,7 +158,7 @@ final class StandInRulesTest {
         group.pass(1);
         assertThat(group.due())
                 .containsExactly(new ExtentSlice(standIn.extent(), standIn.volume(), GROUP, 100, 0, 100));
-        group.tell(new ReclaimCommand.ForgetExtents(due()));
+        group.execute(new ReclaimCommand.ForgetExtents(due()));
         assertThat(read("a")).isEqualTo(new ExtentSlice(coded, CODED_VOLUME, GROUP, 100, 0, 100));
     }
 
@@ -175,19 +175,19 @@ final class StandInRulesTest {
         assertThat(due()).containsExactly(standIn.extent());
         deleteForGood("after");
         assertThat(due()).containsExactly(standIn.extent(), coded);
-        group.tell(new ReclaimCommand.ForgetExtents(due()));
+        group.execute(new ReclaimCommand.ForgetExtents(due()));
         assertThat(group.rows("requests")).noneMatch(row -> row.startsWith("RECLAIM") || row.startsWith("EXTENTS"));
     }
 
     @Test
     void theSameReplacementIsNeverRefusedWhileSomethingUsesTheCodedExtent() throws RefusedException {
         ReplaceStandIn command = replace(put("a", group.standIn(100)));
-        assertThat(group.tell(command)).isEqualTo(Reply.DONE);
+        assertThat(group.execute(command)).isEqualTo(Reply.DONE);
         copy("a", "b", 0, 100);
         deleteForGood("a");
-        group.tell(new ReclaimCommand.ForgetExtents(due()));
+        group.execute(new ReclaimCommand.ForgetExtents(due()));
         group.pass(2 * StateLimits.COMMIT_LIMIT.toMillis());
-        assertThat(group.tell(command)).isEqualTo(Reply.DONE);
+        assertThat(group.execute(command)).isEqualTo(Reply.DONE);
         assertThat(read("b").extent()).isEqualTo(command.coded());
     }
 
@@ -217,7 +217,7 @@ final class StandInRulesTest {
         ReplaceStandIn slow = group.replacement(standIn);
         group.pass(StateLimits.COMMIT_LIMIT.toMillis() + 1);
         assertRefused(Refusal.EXTENT_TOO_OLD, slow);
-        assertThat(group.tell(group.replacement(standIn)))
+        assertThat(group.execute(group.replacement(standIn)))
                 .as("the stand-in's own age doesn't matter")
                 .isEqualTo(Reply.DONE);
     }

@@ -45,7 +45,7 @@ class UploadQueriesTest {
     void open() throws RefusedException {
         group = TestGroup.bucket(directory);
         upload = group.upload();
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION,
                 "k",
                 upload,
@@ -62,7 +62,7 @@ class UploadQueriesTest {
     }
 
     private void putPart(int number, int size) throws RefusedException {
-        group.tell(new UploadCommand.PutPart(
+        group.execute(new UploadCommand.PutPart(
                 PARTITION,
                 "k",
                 upload,
@@ -95,7 +95,7 @@ class UploadQueriesTest {
         assertRefused(Refusal.NO_SUCH_UPLOAD, group, new GetUpload(PARTITION, "j", upload));
         assertRefused(Refusal.NO_SUCH_UPLOAD, group, new GetUpload(PARTITION, "k", group.upload()));
         assertRefused(Refusal.NO_SUCH_UPLOAD, group, new ListParts(PARTITION, "j", upload, 0, 10));
-        group.tell(new UploadCommand.AbortUpload(PARTITION, "k", upload));
+        group.execute(new UploadCommand.AbortUpload(PARTITION, "k", upload));
         assertRefused(Refusal.NO_SUCH_UPLOAD, group, new GetUpload(PARTITION, "k", upload));
         assertRefused(Refusal.NO_SUCH_UPLOAD, group, new ListParts(PARTITION, "k", upload, 0, 10));
     }
@@ -128,9 +128,9 @@ class UploadQueriesTest {
         putPart(1, 1);
         putPart(2, 1);
         UploadId next = new UploadId(upload.high(), upload.low() + 1);
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION, "k", next, TestGroup.OWNER, TestGroup.OWNER, ObjectAttributes.EMPTY, null, null));
-        group.tell(new UploadCommand.PutPart(
+        group.execute(new UploadCommand.PutPart(
                 PARTITION, "k", next, 1, TestGroup.ETAG, 0, null, new Payload.Inline(ByteBuffer.allocate(0))));
         assertThat(group.ask(new ListParts(PARTITION, "k", upload, 0, 1)).truncated())
                 .isTrue();

@@ -73,7 +73,7 @@ class UploadRulesTest {
     }
 
     private void create(@Nullable ChecksumAlgorithm algorithm, @Nullable Type type) throws RefusedException {
-        group.tell(new UploadCommand.CreateUpload(
+        group.execute(new UploadCommand.CreateUpload(
                 PARTITION,
                 "k",
                 upload,
@@ -90,7 +90,7 @@ class UploadRulesTest {
 
     private ExtentSlice part(int number, long size) throws RefusedException {
         ExtentSlice extent = group.extent(size);
-        group.tell(part(number, etag(number), null, extent));
+        group.execute(part(number, etag(number), null, extent));
         return extent;
     }
 
@@ -119,7 +119,7 @@ class UploadRulesTest {
 
     private void refused(BucketGroupCommand<?> command, Refusal refusal, String detail) {
         try {
-            group.tell(command);
+            group.execute(command);
         } catch (RefusedException e) {
             assertThat(e.refusal()).isEqualTo(refusal);
             assertThat(e.detail()).isEqualTo(detail);
@@ -135,7 +135,7 @@ class UploadRulesTest {
         ExtentSlice unnamed = part(2, PART);
         ExtentSlice three = part(3, 10);
         assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 1, 2 * PART + 10, 0, 0, 2L * PART + 10));
-        CompleteReply reply = group.tell(complete(names(1, 3)));
+        CompleteReply reply = group.execute(complete(names(1, 3)));
         Checksummer md5 = Md5.newChecksummer();
         md5.update(ByteBuffer.wrap(HexFormat.of().parseHex(etag(1) + etag(3))));
         assertThat(reply.etag()).isEqualTo(HexFormat.of().formatHex(md5.digest()) + "-2");
@@ -161,10 +161,10 @@ class UploadRulesTest {
         part(1, 10);
         UploadCommand.CompleteUpload command =
                 complete(names(1), -1, null, new WriteCondition(List.of(), List.of("*")));
-        CompleteReply reply = group.tell(command);
-        assertThat(group.tell(command)).isEqualTo(reply);
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
-        assertThat(group.tell(command)).isEqualTo(reply);
+        CompleteReply reply = group.execute(command);
+        assertThat(group.execute(command)).isEqualTo(reply);
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        assertThat(group.execute(command)).isEqualTo(reply);
         assertThat(group.usage().versions()).isZero();
         group.releaseAll();
         refused(command, Refusal.NO_SUCH_UPLOAD, "");
@@ -174,7 +174,7 @@ class UploadRulesTest {
     void anUploadThatIsOverIsUnknown() throws RefusedException {
         create(null, null);
         part(1, 10);
-        group.tell(new UploadCommand.AbortUpload(PARTITION, "k", upload));
+        group.execute(new UploadCommand.AbortUpload(PARTITION, "k", upload));
         refused(new UploadCommand.AbortUpload(PARTITION, "k", upload), Refusal.NO_SUCH_UPLOAD, "");
         refused(complete(names(1)), Refusal.NO_SUCH_UPLOAD, "");
         refused(part(1, etag(1), null, group.extent(1)), Refusal.NO_SUCH_UPLOAD, "");
@@ -188,7 +188,7 @@ class UploadRulesTest {
         create(null, null);
         refused(new UploadCommand.AbortUpload(PARTITION, "other", upload), Refusal.NO_SUCH_UPLOAD, "");
         part(1, 10);
-        group.tell(complete(names(1)));
+        group.execute(complete(names(1)));
         refused(
                 new UploadCommand.CompleteUpload(
                         PARTITION, "other", upload, names(1), -1, null, WriteCondition.NONE, Versioning.UNVERSIONED),
@@ -204,7 +204,7 @@ class UploadRulesTest {
         assertThat(group.usage().bytes()).isEqualTo(20);
         group.releaseAll();
         assertThat(group.due()).containsExactly(first);
-        group.tell(complete(names(1)));
+        group.execute(complete(names(1)));
         assertThat(group.get("k").runs()).containsExactly(new DataRun.ExtentRun(second));
     }
 
@@ -226,7 +226,7 @@ class UploadRulesTest {
             many.add(new PartName(i, etag(i), null));
         }
         refused(complete(many), Refusal.TOO_MANY_PARTS, "");
-        group.tell(complete(names(2, 3), PART + 1, null, WriteCondition.NONE));
+        group.execute(complete(names(2, 3), PART + 1, null, WriteCondition.NONE));
     }
 
     @Test
@@ -234,7 +234,7 @@ class UploadRulesTest {
         create(null, null);
         part(1, PART);
         part(2, 5);
-        group.tell(TestGroup.put("k", "old"));
+        group.execute(TestGroup.put("k", "old"));
         List<String> before = group.rows("requests");
         refused(complete(names(2), 99, null, WriteCondition.NONE), Refusal.SIZE_MISMATCH, "5");
         refused(
@@ -260,7 +260,7 @@ class UploadRulesTest {
                 part(1, etag(1), new StoredChecksum(ChecksumAlgorithm.CRC32C, Type.FULL_OBJECT, "AAAAAA=="), extent),
                 Refusal.INVALID_ARGUMENT,
                 "the upload's checksums are CRC32");
-        group.tell(part(1, etag(1), null, extent));
+        group.execute(part(1, etag(1), null, extent));
     }
 
     @ParameterizedTest
@@ -312,7 +312,7 @@ class UploadRulesTest {
                 random.nextBytes(bytes[i]);
                 digests[i] = digest(algorithm, bytes[i]);
                 StoredChecksum part = checksum(algorithm, Type.FULL_OBJECT, bytes[i]);
-                group.tell(part(i + 1, etag(i + 1), part, group.extent(bytes[i].length)));
+                group.execute(part(i + 1, etag(i + 1), part, group.extent(bytes[i].length)));
                 names.add(new PartName(i + 1, etag(i + 1), part));
             }
             StoredChecksum whole = full ? checksum(algorithm, type, bytes) : checksum(algorithm, type, digests);
@@ -321,7 +321,7 @@ class UploadRulesTest {
             List<PartName> wrong = new ArrayList<>(names);
             wrong.set(1, new PartName(2, etag(2), other));
             refused(complete(wrong), Refusal.INVALID_PART, "2");
-            assertThat(group.tell(complete(names, -1, whole, WriteCondition.NONE))
+            assertThat(group.execute(complete(names, -1, whole, WriteCondition.NONE))
                             .checksum())
                     .isEqualTo(whole);
             assertThat(group.get("k").version().checksum()).isEqualTo(whole);
@@ -337,9 +337,9 @@ class UploadRulesTest {
             for (int i = 0; i < bytes.length; i++) {
                 ChecksumAlgorithm algorithm = i == 0 ? ChecksumAlgorithm.DEFAULT : second;
                 StoredChecksum part = checksum(algorithm, Type.FULL_OBJECT, bytes[i]);
-                group.tell(part(i + 1, etag(i + 1), part, group.extent(bytes[i].length)));
+                group.execute(part(i + 1, etag(i + 1), part, group.extent(bytes[i].length)));
             }
-            assertThat(group.tell(complete(names(1, 2))).checksum())
+            assertThat(group.execute(complete(names(1, 2))).checksum())
                     .isEqualTo(
                             second == ChecksumAlgorithm.DEFAULT
                                     ? checksum(ChecksumAlgorithm.DEFAULT, Type.FULL_OBJECT, bytes)
@@ -350,7 +350,7 @@ class UploadRulesTest {
     @Test
     void aPartWithoutChecksumLeavesTheWholeWithoutOne() throws RefusedException {
         create(ChecksumAlgorithm.CRC32, Type.FULL_OBJECT);
-        group.tell(
+        group.execute(
                 part(1, etag(1), checksum(ChecksumAlgorithm.CRC32, Type.FULL_OBJECT, new byte[1]), group.extent(PART)));
         part(2, 5);
         refused(
@@ -361,7 +361,7 @@ class UploadRulesTest {
                         WriteCondition.NONE),
                 Refusal.CHECKSUM_MISMATCH,
                 "");
-        assertThat(group.tell(complete(names(1, 2))).checksum()).isNull();
+        assertThat(group.execute(complete(names(1, 2))).checksum()).isNull();
     }
 
     // Size
@@ -382,7 +382,7 @@ class UploadRulesTest {
         for (int i = 1; i <= StateLimits.MAX_PARTS; i++) {
             names.add(new PartName(i, etag(i), null));
         }
-        CompleteReply reply = group.tell(complete(names));
+        CompleteReply reply = group.execute(complete(names));
         assertThat(reply.etag()).endsWith("-10000");
         assertThat(reply.size()).isEqualTo(StateLimits.MAX_PARTS * PART + 3);
         long offset = 2999 * PART + PART - 2;
@@ -399,7 +399,7 @@ class UploadRulesTest {
                 .extracting(ObjectPart::number)
                 .containsExactly(9999, 10_000);
         VersionId version = reply.version();
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
         assertThat(group.ask(new ObjectQuery.ReadRuns(PARTITION, "k", version, offset, 10))
                         .runs())
                 .hasSize(2);
@@ -416,23 +416,23 @@ class UploadRulesTest {
         create(null, null);
         ExtentSlice one = part(1, PART);
         ExtentSlice two = part(2, 10);
-        VersionId version = group.tell(complete(names(1, 2))).version();
+        VersionId version = group.execute(complete(names(1, 2))).version();
         Payload whole = new Payload.Shared(PARTITION, "k", version, 0, PART + 10);
         Payload slice = new Payload.Shared(PARTITION, "k", version, PART - 1, 2);
-        group.tell(TestGroup.put("copy", PART + 10, whole, WriteCondition.NONE, Versioning.UNVERSIONED));
-        group.tell(TestGroup.put("slice", 2, slice, WriteCondition.NONE, Versioning.UNVERSIONED));
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.put("copy", PART + 10, whole, WriteCondition.NONE, Versioning.UNVERSIONED));
+        group.execute(TestGroup.put("slice", 2, slice, WriteCondition.NONE, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
         group.releaseAll();
         assertThat(group.due()).isEmpty();
         assertThat(group.get("copy").version().parts()).isEqualTo(2);
         assertThat(group.get("copy").runs()).containsExactly(new DataRun.ExtentRun(one), new DataRun.ExtentRun(two));
         assertThat(group.get("slice").version().parts()).isZero();
-        group.tell(TestGroup.delete("copy", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("copy", null, Versioning.UNVERSIONED));
         group.releaseAll();
         assertThat(group.due()).isEmpty();
         assertThat(group.get("slice").runs())
                 .containsExactly(new DataRun.ExtentRun(one.cut(PART - 1, 1)), new DataRun.ExtentRun(two.cut(0, 1)));
-        group.tell(TestGroup.delete("slice", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("slice", null, Versioning.UNVERSIONED));
         group.releaseAll();
         assertThat(group.due()).containsExactlyInAnyOrder(one, two);
     }
@@ -442,10 +442,10 @@ class UploadRulesTest {
         create(null, null);
         ExtentSlice one = part(1, PART);
         part(2, 10);
-        VersionId version = group.tell(complete(names(1, 2))).version();
+        VersionId version = group.execute(complete(names(1, 2))).version();
         upload = group.upload();
         create(null, null);
-        group.tell(new UploadCommand.PutPart(
+        group.execute(new UploadCommand.PutPart(
                 PARTITION,
                 "k",
                 upload,
@@ -454,7 +454,7 @@ class UploadRulesTest {
                 PART + 10,
                 null,
                 new Payload.Shared(PARTITION, "k", version, 0, PART + 10)));
-        group.tell(complete(names(7)));
+        group.execute(complete(names(7)));
         ObjectReply read = group.get("k");
         assertThat(read.runs()).hasSize(2).contains(new DataRun.ExtentRun(one));
         assertThat(read.version().parts()).isEqualTo(1);
@@ -466,21 +466,21 @@ class UploadRulesTest {
     void aConditionalCompletionConflictsWithADeletionFromVersion2On() throws RefusedException {
         WriteCondition absent = new WriteCondition(List.of(), List.of("*"));
         beginOverAnObjectAndDeleteIt();
-        assertThat(group.tell(complete(names(1), -1, null, absent)).size()).isEqualTo(10);
+        assertThat(group.execute(complete(names(1), -1, null, absent)).size()).isEqualTo(10);
 
-        group.tell(new RaiseGroupVersion(2));
+        group.execute(new RaiseGroupVersion(2));
         beginOverAnObjectAndDeleteIt();
         refused(complete(names(1), -1, null, absent), Refusal.DELETED_MEANWHILE, "");
-        assertThat(group.tell(complete(names(1))).size())
+        assertThat(group.execute(complete(names(1))).size())
                 .as("without a condition")
                 .isEqualTo(10);
     }
 
     private void beginOverAnObjectAndDeleteIt() throws RefusedException {
-        group.tell(TestGroup.put("k", "first"));
+        group.execute(TestGroup.put("k", "first"));
         upload = group.upload();
         create(null, null);
         part(1, 10);
-        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        group.execute(TestGroup.delete("k", null, Versioning.UNVERSIONED));
     }
 }

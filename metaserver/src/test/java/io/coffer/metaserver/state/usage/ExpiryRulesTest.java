@@ -25,7 +25,7 @@ final class ExpiryRulesTest {
     void aPassDeletesAllOldRowsInBoundedStepsAcrossRestarts(
             @TempDir(factory = MemoryTempDirFactory.class) Path directory) throws RefusedException {
         try (TestGroup group = TestGroup.system(directory)) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
+            group.execute(new ClusterCommand.RaiseClusterVersion(KnownVersions.RELEASE_0_3));
             List<TrafficEntry> entries = IntStream.rangeClosed(1, 300)
                     .mapToObj(bucket -> new TrafficEntry(
                             TestGroup.OWNER,
@@ -34,7 +34,7 @@ final class ExpiryRulesTest {
                             new Traffic(1, 0, 0, 0, 0, 0)))
                     .toList();
             for (int hour = 1; hour <= 30; hour++) {
-                group.tell(new UsageCommand.RecordTraffic(1, hour, group.nowMillis(), entries));
+                group.execute(new UsageCommand.RecordTraffic(1, hour, group.nowMillis(), entries));
                 group.pass(Hours.MILLIS);
             }
             int all = 303 * 31 + 1;
@@ -50,7 +50,7 @@ final class ExpiryRulesTest {
         List<Integer> counts = new ArrayList<>();
         boolean more = true;
         while (more) {
-            more = group.tell(new UsageCommand.ExpireUsage()).next().hasRemaining();
+            more = group.execute(new UsageCommand.ExpireUsage()).next().hasRemaining();
             group.restart();
             counts.add((int) group.rows().stream()
                     .filter(row -> row.startsWith("CLUSTER"))

@@ -104,8 +104,11 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      * @param keepsRetention whether it is refused with SOURCE_CHANGED if it would weaken the default retention. It needs version 7
      * @param ifRevision the revision of the bucket's settings to replace; any other is refused with STALE_EPOCH. Null to replace whichever. It needs version 9
      */
-    record SetBucketSetting(BucketId bucket, BucketSetting setting, boolean keepsRetention, @Nullable Long ifRevision)
-            implements BucketCommand<BucketReply> {
+    record SetBucketSetting(
+            BucketId bucket,
+            BucketSetting setting,
+            boolean keepsRetention,
+            @Nullable Long ifRevision) implements BucketCommand<BucketReply> {
         public SetBucketSetting(BucketId bucket, BucketSetting setting, boolean keepsRetention) {
             this(bucket, setting, keepsRetention, null);
         }
@@ -169,7 +172,7 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
                         case SETTING_NOT_SET -> throw new IllegalArgumentException("an unknown or empty setting");
                     },
                     m.getKeepsRetention(),
- m.hasIfRevision() ? m.getIfRevision() : null);
+                    m.hasIfRevision() ? m.getIfRevision() : null);
         }
     }
 

@@ -21,7 +21,10 @@ public sealed interface ProtectionCommand extends SystemGroupCommand<Reply.Done>
      * @param name empty to have no default
      * @param ifName the default to replace, or empty if there must be none; any other is refused with STALE_EPOCH. Null for any. It needs version 9
      */
-    record SetDefaultPolicy(@Nullable AccountId account, String name, @Nullable String ifName) implements ProtectionCommand {
+    record SetDefaultPolicy(
+            @Nullable AccountId account,
+            String name,
+            @Nullable String ifName) implements ProtectionCommand {
         public SetDefaultPolicy(@Nullable AccountId account, String name) {
             this(account, name, null);
         }

@@ -10,14 +10,14 @@ import java.util.List;
  *
  * @param definition the consumer's own settings. The log keeps them, so that it can be consumed after the bucket is deleted
  * @param scans whether it has work beside the entries, so that a new definition wakes it
- * @param lane from 1 to {@link #LANES}, the class of the version ids that the bucket gives out; 0 for any. Buckets that replicate to each other have
- *     different lanes, so that they never give the same id to two versions
+ * @param idClass from 1 to {@link #ID_CLASSES}, the class of the version ids that the bucket gives out; 0 for any. Buckets that replicate to each other have
+ *     different id classes, so that they never give the same id to two versions
  */
-public record Subscription(String consumer, ByteBuffer definition, boolean scans, int lane) {
+public record Subscription(String consumer, ByteBuffer definition, boolean scans, int idClass) {
     /** The most that one bucket may have. */
     public static final int MAX_PER_BUCKET = 16;
 
-    public static final int LANES = 16;
+    public static final int ID_CLASSES = 16;
 
     /** The consumer that keeps the bucket's search index. Its cursor outlasts its subscription, until the rows of the index are deleted. */
     public static final String SEARCH = "search";
@@ -51,12 +51,13 @@ public record Subscription(String consumer, ByteBuffer definition, boolean scans
         return ChangeMessages.Subscription.newBuilder()
                 .setConsumer(consumer)
                 .setScans(scans)
-                .setLane(lane)
+                .setIdClass(idClass)
                 .setDefinition(Messages.wrap(definition))
                 .build();
     }
 
     static Subscription fromMessage(ChangeMessages.Subscription m) {
-        return new Subscription(m.getConsumer(), m.getDefinition().asReadOnlyByteBuffer(), m.getScans(), m.getLane());
+        return new Subscription(
+                m.getConsumer(), m.getDefinition().asReadOnlyByteBuffer(), m.getScans(), m.getIdClass());
     }
 }

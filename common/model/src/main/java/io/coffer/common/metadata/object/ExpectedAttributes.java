@@ -24,6 +24,7 @@ public record ExpectedAttributes(Map<String, String> tags, VersionLock lock) {
     }
 
     static ExpectedAttributes fromMessage(CommandMessages.ExpectedAttributes m) {
-        return new ExpectedAttributes(ObjectAttributes.fromMessages(m.getTagsList()), VersionLock.fromMessage(m.getLock()));
+        return new ExpectedAttributes(
+                ObjectAttributes.fromMessages(m.getTagsList()), VersionLock.fromMessage(m.getLock()));
     }
 }

@@ -453,7 +453,7 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     change,
                     m.getIfCurrent(),
                     m.getKeepsHolds(),
- m.hasExpected() ? ExpectedAttributes.fromMessage(m.getExpected()) : null);
+                    m.hasExpected() ? ExpectedAttributes.fromMessage(m.getExpected()) : null);
         }
     }
 

@@ -14,7 +14,8 @@ public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
      *
      * @param ifLengths STALE_EPOCH unless the window has these {@linkplain WindowState#lengths lengths}; empty for any. It needs version 9
      */
-    record SetWindow(BucketId bucket, long lengthMillis, boolean neverShortens, List<Long> ifLengths) implements WindowCommand {
+    record SetWindow(BucketId bucket, long lengthMillis, boolean neverShortens, List<Long> ifLengths)
+            implements WindowCommand {
         public SetWindow(BucketId bucket, long lengthMillis) {
             this(bucket, lengthMillis, false, List.of());
         }

@@ -43,7 +43,9 @@ public record WindowState(
 
     /** The present length of the window in milliseconds, followed by that of a waiting shortening. */
     public List<Long> lengths(RecoveryWindow window) {
-        return shortening == null ? List.of(window.lengthMillis()) : List.of(window.lengthMillis(), shortening.lengthMillis());
+        return shortening == null
+                ? List.of(window.lengthMillis())
+                : List.of(window.lengthMillis(), shortening.lengthMillis());
     }
 
     public WindowState withShortening(@Nullable Shortening next) {

@@ -235,8 +235,8 @@ public final class ReplicationDestination {
                         id, generation.millis(), version.provenance().revision(), failed, copy, upload));
     }
 
-    public Subscription subscription(int lane) {
-        return new Subscription(consumer(), encode(), true, lane);
+    public Subscription subscription(int idClass) {
+        return new Subscription(consumer(), encode(), true, idClass);
     }
 
     public ByteBuffer encode() {

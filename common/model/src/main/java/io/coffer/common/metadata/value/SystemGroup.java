@@ -38,7 +38,7 @@ public final class SystemGroup {
         return await(client.query(GroupId.SYSTEM, query));
     }
 
-    public <R extends Reply> R tell(SystemGroupCommand<R> command)
+    public <R extends Reply> R submit(SystemGroupCommand<R> command)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         return await(
                 client.submit(GroupId.SYSTEM, RequestId.create(client.birthMillis(clock.millis()), random), command));

@@ -25,18 +25,18 @@ final class Endpoints {
     private final Connector connector;
     private final Ticker ticker;
     private final GroupTime time;
-    private final List<String> seeds;
+    private final List<String> contacts;
     private final Map<String, Endpoint> endpoints = new ConcurrentHashMap<>();
     private final Map<GroupId, Endpoint> leaders = new ConcurrentHashMap<>();
     private volatile ClusterMap map = ClusterMap.EMPTY;
     private volatile boolean closed;
 
-    Endpoints(Connector connector, List<String> seeds, Ticker ticker, GroupTime time) {
+    Endpoints(Connector connector, List<String> contacts, Ticker ticker, GroupTime time) {
         this.connector = connector;
         this.ticker = ticker;
         this.time = time;
-        this.seeds = List.copyOf(seeds);
-        seeds.forEach(this::endpoint);
+        this.contacts = List.copyOf(contacts);
+        contacts.forEach(this::endpoint);
     }
 
     private Endpoint endpoint(String address) {
@@ -50,7 +50,7 @@ final class Endpoints {
     /** Takes the metaservers of a newer map. Those it no longer has are forgotten. */
     void update(ClusterMap newer) {
         map = newer;
-        Set<String> known = new HashSet<>(seeds);
+        Set<String> known = new HashSet<>(contacts);
         for (Node node : newer.nodes().values()) {
             if (node.role() == Node.Role.METASERVER && !node.address().isEmpty()) {
                 known.add(node.address());
@@ -114,7 +114,7 @@ final class Endpoints {
                 of(node).ifPresent(candidates::add);
             }
         }
-        seeds.forEach(seed -> candidates.add(endpoint(seed)));
+        contacts.forEach(contact -> candidates.add(endpoint(contact)));
         candidates.addAll(endpoints.values());
         return candidates;
     }

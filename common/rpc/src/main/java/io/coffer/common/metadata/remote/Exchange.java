@@ -121,9 +121,9 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
         switch (one.getWhatCase()) {
             case ANSWER -> {
                 if (one.getAnswer().hasOutcome()) {
-                    tell(call.answer(), one.getAnswer());
+                    complete(call.answer(), one.getAnswer());
                 } else {
-                    Thread.startVirtualThread(() -> tell(call.answer(), one.getAnswer()));
+                    Thread.startVirtualThread(() -> complete(call.answer(), one.getAnswer()));
                 }
             }
             case REJECTED -> fail(call.answer(), rejected(one.getRejected()));
@@ -135,7 +135,7 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
         return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
     }
 
-    private static void tell(StreamObserver<Answer> caller, Answer answer) {
+    private static void complete(StreamObserver<Answer> caller, Answer answer) {
         caller.onNext(answer);
         caller.onCompleted();
     }

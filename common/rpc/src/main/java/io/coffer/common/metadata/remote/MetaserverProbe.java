@@ -57,7 +57,7 @@ public final class MetaserverProbe {
             return question.test(
                     MetadataGrpc.newBlockingStub(channel).withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException e) {
-            return Removal.isToldBy(e);
+            return Removal.isCauseOf(e);
         } finally {
             channel.shutdownNow();
         }

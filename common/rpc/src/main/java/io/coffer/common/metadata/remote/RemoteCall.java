@@ -208,7 +208,7 @@ final class RemoteCall<R extends Reply> {
         @Override
         public void onError(Throwable why) {
             Status status = Status.fromThrowable(why);
-            if (Removal.isToldBy(why)) {
+            if (Removal.isCauseOf(why)) {
                 target.answered(connection);
                 result.completeExceptionally(
                         new RefusedException(Refusal.NODE_REMOVED, String.valueOf(status.getDescription())));

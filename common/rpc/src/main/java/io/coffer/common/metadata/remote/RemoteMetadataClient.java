@@ -77,15 +77,15 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     }
 
     /**
-     * @param seeds {@code host:port} of some metaservers; the others are discovered through them
+     * @param contacts {@code host:port} of some metaservers; the others are discovered through them
      */
-    public RemoteMetadataClient(Connector connector, List<String> seeds, Settings settings, Ticker ticker) {
-        if (seeds.isEmpty()) {
+    public RemoteMetadataClient(Connector connector, List<String> contacts, Settings settings, Ticker ticker) {
+        if (contacts.isEmpty()) {
             throw new IllegalArgumentException("no metaserver is known");
         }
         this.settings = settings;
         this.ticker = ticker;
-        this.endpoints = new Endpoints(connector, seeds, ticker, time);
+        this.endpoints = new Endpoints(connector, contacts, ticker, time);
         this.watch = new ClusterMapWatch(endpoints);
         watch.listen(endpoints::update);
         watch.start();

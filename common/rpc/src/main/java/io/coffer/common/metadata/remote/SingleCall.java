@@ -38,7 +38,7 @@ final class SingleCall<A> implements StreamObserver<A> {
 
     @Override
     public void onError(Throwable why) {
-        if (Removal.isToldBy(why)) {
+        if (Removal.isCauseOf(why)) {
             result.completeExceptionally(why);
             return;
         }

@@ -114,17 +114,17 @@ public final class RemoteBackupDisk implements BackupTarget, LogWriter.Target {
 
     @Override
     public InputStream open(String name) throws IOException {
-        return new Parts(name, part(name, 0));
+        return new Dependencies(name, part(name, 0));
     }
 
     /** A content that is fetched one part at a time. */
-    private final class Parts extends InputStream {
+    private final class Dependencies extends InputStream {
         private final String name;
         private BackupAnswer answer;
         private InputStream bytes;
         private int fetched;
 
-        Parts(String name, BackupAnswer first) {
+        Dependencies(String name, BackupAnswer first) {
             this.name = name;
             this.answer = first;
             this.bytes = first.getPart().newInput();

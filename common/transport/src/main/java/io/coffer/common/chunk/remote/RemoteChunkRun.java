@@ -112,7 +112,8 @@ final class RemoteChunkRun extends ClientStream implements ChunkRun {
     /** Fills an empty buffer with the next blocks, and verifies them. */
     private void receive(ByteBuffer blocks, long begun, Supplier<Duration> patience) throws ChunkException {
         verify(
-                position % BLOCK == 0 && position + blocks.limit() <= start + answer.join().getBytes(),
+                position % BLOCK == 0
+                        && position + blocks.limit() <= start + answer.join().getBytes(),
                 "a read from the lane at %s does not fit the run",
                 position);
         Lane lane = answer.join().getBare() ? lease.lane().bare() : lease.lane();

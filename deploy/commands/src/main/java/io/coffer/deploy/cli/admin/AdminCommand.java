@@ -1,7 +1,5 @@
 package io.coffer.deploy.cli.admin;
 
-import io.coffer.deploy.cli.shared.CommandGroup;
-import io.coffer.deploy.cli.shared.Subcommands;
 import io.coffer.deploy.cli.admin.access.AccountCommand;
 import io.coffer.deploy.cli.admin.access.ExplainCommand;
 import io.coffer.deploy.cli.admin.access.GroupCommand;
@@ -77,6 +75,8 @@ import io.coffer.deploy.cli.admin.usage.PriceCommand;
 import io.coffer.deploy.cli.admin.usage.QuotaCommand;
 import io.coffer.deploy.cli.admin.usage.RateLimitCommand;
 import io.coffer.deploy.cli.admin.usage.UsageCommand;
+import io.coffer.deploy.cli.shared.CommandGroup;
+import io.coffer.deploy.cli.shared.Subcommands;
 import io.coffer.deploy.client.StoreClient;
 import java.io.File;
 import java.util.List;

@@ -132,8 +132,10 @@ public enum LiveNames {
                 client.list(ListedDisk.class, all, "disks").stream()
                         .map(disk -> hosts.disk(disk.node(), disk.path(), disk.diskId()));
             case BUCKET -> buckets(client, narrowed);
-            case TENANT -> client.list(ListedTenant.class, all, "tenants").stream().map(ListedTenant::name);
-            case ACCOUNT -> client.list(ListedAccount.class, all, "accounts").stream().map(ListedAccount::name);
+            case TENANT ->
+                client.list(ListedTenant.class, all, "tenants").stream().map(ListedTenant::name);
+            case ACCOUNT ->
+                client.list(ListedAccount.class, all, "accounts").stream().map(ListedAccount::name);
             case USER ->
                 client.list(ListedUser.class, narrowed, "accounts", account, "users").stream()
                         .map(ListedUser::name);
@@ -146,19 +148,30 @@ public enum LiveNames {
             case POLICY ->
                 Stream.concat(
                                 client.list(ListedPolicy.class, narrowed, "accounts", account, "policies").stream(),
-                                client.list(
-                                        ListedPolicy.class, Map.of("builtIn", "true"), "accounts", account, "policies").stream())
+                                client
+                                        .list(
+                                                ListedPolicy.class,
+                                                Map.of("builtIn", "true"),
+                                                "accounts",
+                                                account,
+                                                "policies")
+                                        .stream())
                         .map(ListedPolicy::name);
             case KEY ->
-                client.list(ListedKey.class, Map.of("users", "true"), "keys").stream().map(ListedKey::accessKey);
+                client.list(ListedKey.class, Map.of("users", "true"), "keys").stream()
+                        .map(ListedKey::accessKey);
             case TOKEN -> client.list(ListedToken.class, all, "tokens").stream().map(ListedToken::id);
             case JOB -> client.list(ListedJob.class, all, "jobs").stream().map(ListedJob::name);
-            case REMOTE -> client.list(ListedRemote.class, all, "remotes").stream().map(ListedRemote::name);
+            case REMOTE ->
+                client.list(ListedRemote.class, all, "remotes").stream().map(ListedRemote::name);
             case TIER -> client.list(ListedTier.class, all, "tiers").stream().map(ListedTier::name);
-            case DOMAIN -> client.list(ListedDomain.class, all, "domains").stream().map(ListedDomain::name);
-            case PROFILE -> client.list(ListedProfile.class, all, "profiles").stream().map(ListedProfile::name);
+            case DOMAIN ->
+                client.list(ListedDomain.class, all, "domains").stream().map(ListedDomain::name);
+            case PROFILE ->
+                client.list(ListedProfile.class, all, "profiles").stream().map(ListedProfile::name);
             case PROTECTION ->
-                client.list(ListedProtection.class, all, "protection", "policies").stream().map(ListedProtection::name);
+                client.list(ListedProtection.class, all, "protection", "policies").stream()
+                        .map(ListedProtection::name);
         };
     }
 
@@ -170,7 +183,8 @@ public enum LiveNames {
             if (!e.code().equals("AccessDenied")) {
                 throw e;
             }
-            return client.list(OwnBucket.class, narrowed, "own-buckets").stream().map(OwnBucket::name);
+            return client.list(OwnBucket.class, narrowed, "own-buckets").stream()
+                    .map(OwnBucket::name);
         }
     }
 }

@@ -204,7 +204,7 @@ final class BenchRun {
             if (wait <= 0 || running.await(wait, TimeUnit.NANOSECONDS)) {
                 break;
             }
-            before = tell(name, tallies, begin, before);
+            before = printProgress(name, tallies, begin, before);
         }
         stopped = true;
         running.await();
@@ -214,7 +214,7 @@ final class BenchRun {
         return all;
     }
 
-    private long tell(String name, List<Tally> tallies, long begin, long before) {
+    private long printProgress(String name, List<Tally> tallies, long begin, long before) {
         long operations = 0;
         long bytes = 0;
         long failures = 0;

@@ -45,7 +45,7 @@ final class Membership implements AutoCloseable {
 
     /** Gives a metaserver its share of the metadata groups. */
     void takeIn(ClusterNode metaserver) throws AdminFailure {
-        client.tell("POST", "metaservers", metaserver.name());
+        client.submit("POST", "metaservers", metaserver.name());
     }
 
     /** Waits until the cluster has noticed the stop of a gateway, because the removal of a running one is a protected act. */
@@ -78,12 +78,12 @@ final class Membership implements AutoCloseable {
             case GATEWAY -> {}
             case DATASERVER -> {
                 requireOthers(node);
-                client.tell("POST", "nodes", node.name(), "drain");
+                client.submit("POST", "nodes", node.name(), "drain");
             }
             case METASERVER -> {
                 // The drain comes first, because groups with too few members would otherwise add it again.
-                client.tell("POST", "nodes", node.name(), "drain");
-                client.tell("DELETE", "metaservers", node.name());
+                client.submit("POST", "nodes", node.name(), "drain");
+                client.submit("DELETE", "metaservers", node.name());
             }
         }
     }
@@ -96,9 +96,8 @@ final class Membership implements AutoCloseable {
         }
         Set<String> others = new HashSet<>();
         for (ListedNode node : nodes()) {
-            boolean takesData = node.role().equals(leaving.command())
-                    && node.state().equals("UP")
-                    && !node.draining();
+            boolean takesData =
+                    node.role().equals(leaving.command()) && node.state().equals("UP") && !node.draining();
             if (takesData && !node.name().equals(leaving.name())) {
                 others.add(node.name());
             }
@@ -118,7 +117,7 @@ final class Membership implements AutoCloseable {
         long deadline = System.nanoTime() + atMost.toNanos();
         while (true) {
             try {
-                client.tell("DELETE", "nodes", node.name());
+                client.submit("DELETE", "nodes", node.name());
                 return;
             } catch (AdminFailure e) {
                 if (!e.code().equals(IN_USE)) {

@@ -7,9 +7,9 @@ import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.unit.Durations;
-import io.coffer.deploy.cli.shared.RestoreOptions;
 import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.cli.shared.Progress;
+import io.coffer.deploy.cli.shared.RestoreOptions;
 import io.coffer.deploy.config.CombinedConfig;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.ServerConfig;
@@ -100,7 +100,7 @@ public final class RestoreCommand implements Callable<Integer> {
             } else {
                 MetaserverConfig metaserver = load(this::metaserver, config, "a cluster's metaservers");
                 new ClusterRestore(metaserver, source, atMost).run();
-                source.tell("Start " + metaserver.node().name()
+                source.print("Start " + metaserver.node().name()
                         + " and the gateways. Other metaservers join it with empty directories and new tokens."
                         + " If the cluster is hardened, set locks.rescue-key until they have joined.");
             }

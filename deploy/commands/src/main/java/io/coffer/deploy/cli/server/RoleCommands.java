@@ -120,7 +120,7 @@ public final class RoleCommands {
                         Journal.printError(e.getMessage() + ". " + NAME_TAKEN);
                         return RemovedNodeExit.EXIT_CODE;
                     }
-                    if (!removal.tellIfCauseOf(e)) {
+                    if (!removal.stopIfCauseOf(e)) {
                         Journal.printError(e.getMessage());
                         return FAILED;
                     }

@@ -241,22 +241,22 @@ sealed interface ClusterDisks extends AutoCloseable {
 
         @Override
         public void declareLost(Known disk) throws SetupException {
-            tell("POST", "disks", disk.id, "replace");
+            submit("POST", "disks", disk.id, "replace");
         }
 
         @Override
         public void drain(Known disk) throws SetupException {
-            tell("POST", "disks", disk.id, "drain");
+            submit("POST", "disks", disk.id, "drain");
         }
 
         @Override
         public void remove(Known disk) throws SetupException {
-            tell("DELETE", "disks", disk.id);
+            submit("DELETE", "disks", disk.id);
         }
 
-        private void tell(String method, String... path) throws SetupException {
+        private void submit(String method, String... path) throws SetupException {
             try {
-                admin.tell(method, path);
+                admin.submit(method, path);
             } catch (AdminFailure e) {
                 throw new SetupException(String.valueOf(e.getMessage()));
             }

@@ -258,7 +258,7 @@ public final class RecoverCommand extends HostCommand {
     private ClusterRecovery.Operator operator(Dialogue dialogue) {
         return new ClusterRecovery.Operator() {
             @Override
-            public void tell(String line) {
+            public void print(String line) {
                 dialogue.say(line);
             }
 

@@ -251,8 +251,7 @@ public final class SetupCommand extends HostCommand {
 
     private static void showRecoveryKey(AdminClient admin, Dialogue dialogue) {
         try {
-            CreatedRecoveryKey created =
-                    admin.post(CreatedRecoveryKey.class, Map.of(), "recovery-key");
+            CreatedRecoveryKey created = admin.post(CreatedRecoveryKey.class, Map.of(), "recovery-key");
             dialogue.document().put("recoveryKey", created.key());
             dialogue.say("\n" + RecoveryKeyCommand.presentation(created));
         } catch (AdminFailure e) {

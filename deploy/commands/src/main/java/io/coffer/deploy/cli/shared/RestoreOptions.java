@@ -40,7 +40,7 @@ public final class RestoreOptions {
         });
         source.showProgress(progress);
         if (source.migration().isDue()) {
-            source.migration().lines().forEach(source::tell);
+            source.migration().lines().forEach(source::print);
             if (!migrate) {
                 source.close();
                 throw new BackupException(

@@ -1,15 +1,14 @@
 package io.coffer.deploy.cli.tree;
 
-import io.coffer.deploy.cli.server.HardwareAgentCommand;
-import io.coffer.deploy.cli.server.RestoreCommand;
-import io.coffer.deploy.cli.server.RoleCommands;
-import io.coffer.deploy.cli.server.ServerCommand;
-import io.coffer.deploy.cli.shared.Subcommands;
 import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.admin.Execution;
 import io.coffer.deploy.cli.bench.BenchCommand;
 import io.coffer.deploy.cli.cluster.ClusterCommand;
 import io.coffer.deploy.cli.pod.PodCommand;
+import io.coffer.deploy.cli.server.HardwareAgentCommand;
+import io.coffer.deploy.cli.server.RestoreCommand;
+import io.coffer.deploy.cli.server.RoleCommands;
+import io.coffer.deploy.cli.server.ServerCommand;
 import io.coffer.deploy.cli.setup.BackupDirectory;
 import io.coffer.deploy.cli.setup.DiskCommand;
 import io.coffer.deploy.cli.setup.JoinCommand;
@@ -18,6 +17,7 @@ import io.coffer.deploy.cli.setup.RecoverCommand;
 import io.coffer.deploy.cli.setup.RestartCommand;
 import io.coffer.deploy.cli.setup.SetupCommand;
 import io.coffer.deploy.cli.setup.ShareCommand;
+import io.coffer.deploy.cli.shared.Subcommands;
 import io.coffer.deploy.observe.Journal;
 import java.util.Arrays;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package io.coffer.deploy.cli.tree;
 
 import static java.util.stream.Collectors.joining;
 
+import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.deploy.cli.shared.CommandGroup;
 import io.coffer.deploy.cli.shared.CommonCommands;
-import io.coffer.deploy.cli.admin.AdminCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

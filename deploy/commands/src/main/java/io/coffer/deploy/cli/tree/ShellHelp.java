@@ -1,7 +1,7 @@
 package io.coffer.deploy.cli.tree;
 
-import io.coffer.deploy.cli.shared.CommandGroup;
 import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.shared.CommandGroup;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -68,11 +68,15 @@ final class TablesTest extends AdminCommandFixture {
 
     @Test
     void aPageThatNeedsAFurtherColumnRepeatsTheHeadings() {
-        answers.put("GET /v1/accounts?limit=1000", "{\"items\":[{\"name\":\"a\",\"root\":false,\"enabled\":true}],\"next\":\"a\"}");
+        answers.put(
+                "GET /v1/accounts?limit=1000",
+                "{\"items\":[{\"name\":\"a\",\"root\":false,\"enabled\":true}],\"next\":\"a\"}");
         answers.put(
                 "GET /v1/accounts?limit=1000&after=a",
                 "{\"items\":[{\"name\":\"b\",\"root\":false,\"enabled\":true,\"tenant\":\"t\"}],\"next\":\"b\"}");
-        answers.put("GET /v1/accounts?limit=1000&after=b", "{\"items\":[{\"name\":\"c\",\"root\":false,\"enabled\":true}]}");
+        answers.put(
+                "GET /v1/accounts?limit=1000&after=b",
+                "{\"items\":[{\"name\":\"c\",\"root\":false,\"enabled\":true}]}");
         assertThat(run("account", "list")).isZero();
         assertThat(out.toString().replaceAll(" +", " ")).isEqualTo("""
                 ACCOUNT ID NAME ROOT ENABLED CREATED

@@ -89,7 +89,8 @@ final class SuggestionsTest {
         String[] typed = {"admin", "status"};
 
         assertThat(Mistakes.reason(
-                        new AdminFailure(message, code), CommandTree.commands(typed).parseArgs(typed)))
+                        new AdminFailure(message, code),
+                        CommandTree.commands(typed).parseArgs(typed)))
                 .isEqualTo(message + added);
     }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Identifies the sender of an admin request, by its signature or by a browser's session. Thread-safe. */
-record AdminSenders(AdminService.Parts parts) {
+record AdminSenders(AdminService.Dependencies dependencies) {
     private static final Set<String> OWN_PAGE_OR_NONE = Set.of("same-origin", "none");
 
     Authentication authenticate(Request request, boolean secure, Optional<Route> route, Browser browser)
@@ -29,22 +29,25 @@ record AdminSenders(AdminService.Parts parts) {
         }
         if (!headers.contains(BrowserSessions.HEADER) && !isDownloadOfBrowser(request, route)) {
             requireNotOfS3(request);
-            return parts.authenticator().authenticate(request, parts.clock().millis());
+            return dependencies
+                    .authenticator()
+                    .authenticate(request, dependencies.clock().millis());
         }
         requireOwnSite(headers);
-        SignedIn session = parts.browsers().require(request, secure);
+        SignedIn session = dependencies.browsers().require(request, secure);
         browser.uses(session);
         return new Authentication(session.identity(), PayloadCheck.UNSIGNED, Authenticator.ofSession(headers));
     }
 
     /** Whether a request without a session is that of the sign-in page, or the polling of a page whose session has run out. */
     boolean isIdlePage(Exchange exchange, Route route) {
-        List<String> tokens = parts.browsers()
+        List<String> tokens = dependencies
+                .browsers()
                 .cookie()
                 .in(exchange.head().headers(), exchange.peer().secure());
         return tokens.isEmpty()
                 ? route.name().equals("GetSession")
-                : tokens.stream().allMatch(parts.browsers()::hasExpired);
+                : tokens.stream().allMatch(dependencies.browsers()::hasExpired);
     }
 
     /** Links, pictures and videos cannot send a header. A proxy may have asked the browser for a password of its own. */
@@ -78,7 +81,12 @@ record AdminSenders(AdminService.Parts parts) {
      */
     private void requireNotOfS3(Request request) throws AdminException, RequestException {
         if (Authenticator.serviceInHeader(request).equals("s3")
-                && parts.hosts().names().match(request.headers().first("host")).bucket() != null) {
+                && dependencies
+                                .hosts()
+                                .names()
+                                .match(request.headers().first("host"))
+                                .bucket()
+                        != null) {
             throw AdminException.denied("this request is signed for the service s3 and the host name of a bucket:"
                     + " sign it for the service " + AdminService.SIGNING_SERVICE);
         }

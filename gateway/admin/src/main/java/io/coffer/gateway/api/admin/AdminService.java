@@ -80,7 +80,7 @@ public final class AdminService implements ExchangeHandler {
 
     private static final Headers OWN_PAGES_ONLY = Headers.of("Cross-Origin-Resource-Policy", "same-origin");
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final AdminSenders senders;
     private final RouteTable routes;
 
@@ -93,7 +93,7 @@ public final class AdminService implements ExchangeHandler {
      * @param authenticator accepts the {@link #SIGNING_SERVICES}
      * @param outage names the metaservers that do not answer, if any
      */
-    public record Parts(
+    public record Dependencies(
             RequestIds ids,
             Authenticator authenticator,
             Hosts hosts,
@@ -106,9 +106,9 @@ public final class AdminService implements ExchangeHandler {
             Supplier<Optional<String>> outage,
             InstantSource clock) {}
 
-    public AdminService(Parts parts, List<Route> routes) {
-        this.parts = parts;
-        this.senders = new AdminSenders(parts);
+    public AdminService(Dependencies dependencies, List<Route> routes) {
+        this.dependencies = dependencies;
+        this.senders = new AdminSenders(dependencies);
         this.routes = new RouteTable(routes);
     }
 
@@ -138,21 +138,21 @@ public final class AdminService implements ExchangeHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        String requestId = parts.ids().nextId();
+        String requestId = dependencies.ids().nextId();
         try (Work.Scope scope = new Work(requestId).enter();
-                Ticket ticket = parts.identities().shares().ticket(exchange.transfer());
-                MeteredExchange metered = parts.metering().open(exchange)) {
+                Ticket ticket = dependencies.identities().shares().ticket(exchange.transfer());
+                MeteredExchange metered = dependencies.metering().open(exchange)) {
             handle(metered, requestId, ticket);
         }
     }
 
     private void handle(MeteredExchange exchange, String requestId, Ticket ticket) {
         AuditNotes audit = new AuditNotes(
-                parts.audit(),
+                dependencies.audit(),
                 AuditEvent.begin(
                                 AuditEvent.Api.ADMIN,
                                 requestId,
-                                parts.clock().millis(),
+                                dependencies.clock().millis(),
                                 exchange.peer().address())
                         .operation(exchange.head().method()));
         Answer answer;
@@ -179,10 +179,12 @@ public final class AdminService implements ExchangeHandler {
     private Optional<AdminException> outage(Exception failure, Exchange exchange) {
         return failure instanceof RequestException e
                         && e.error() == RequestError.SERVICE_UNAVAILABLE
-                        && parts.browsers()
+                        && dependencies
+                                .browsers()
                                 .settings()
                                 .showsMetricsTo(exchange.peer().address().getAddress())
-                ? parts.outage()
+                ? dependencies
+                        .outage()
                         .get()
                         .map(Language.of(exchange.head().headers())::sentences)
                         .map(text -> new AdminException(503, e.error().code(), text))
@@ -243,15 +245,16 @@ public final class AdminService implements ExchangeHandler {
         Request request = Request.parse(head.method(), head.target(), head.headers(), null);
         boolean reads = head.method().equals("GET") || head.method().equals("HEAD");
         if ((request.path().equals("/metrics") || request.path().startsWith("/metrics/"))
-                && !parts.browsers()
+                && !dependencies
+                        .browsers()
                         .settings()
                         .showsMetricsTo(exchange.peer().address().getAddress())) {
             throw AdminException.denied("this address is not in admin.console.metrics-from");
         }
         if (reads) {
-            Optional<HealthService.Answer> said = parts.health().at(request.path());
+            Optional<HealthService.Answer> said = dependencies.health().at(request.path());
             if (said.isEmpty()) {
-                said = parts.scrapes().at(request, exchange.peer().secure());
+                said = dependencies.scrapes().at(request, exchange.peer().secure());
             }
             if (said.isPresent()) {
                 return new Answer(
@@ -263,7 +266,7 @@ public final class AdminService implements ExchangeHandler {
         List<String> segments = routes.segments(request.path());
         Optional<Route> found = routes.find(head.method(), segments);
         found.ifPresent(route -> audit.routed(route, segments));
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         if (found.isPresent() && found.get().access().level() == Access.Level.UNSIGNED) {
             Authentication anonymous = new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, head.headers());
             Request unsigned = request.authenticated(requestId, anonymous, exchange.peer(), now);
@@ -277,13 +280,13 @@ public final class AdminService implements ExchangeHandler {
                 senders.authenticate(request, exchange.peer().secure(), found, audit.browser());
         audit.by(authentication.identity());
         Request signed = request.authenticated(requestId, authentication, exchange.peer(), now);
-        Caller caller = parts.identities().caller(signed, "admin");
+        Caller caller = dependencies.identities().caller(signed, "admin");
         Route route = found.orElseThrow(() -> routes.missing(segments));
         Scope scope = Scope.of(route, caller);
         if (SecondFactorRoutes.isNeededFor(route)
                 && !(OPEN_TO_ROOT_ON_HOST.contains(route.name())
-                        && parts.identities().safeguards().isRootOnHost(caller.identity()))) {
-            parts.identities().safeguards().requireSecondFactor(caller.identity());
+                        && dependencies.identities().safeguards().isRootOnHost(caller.identity()))) {
+            dependencies.identities().safeguards().requireSecondFactor(caller.identity());
         }
         ticket.sentBy(caller.identity());
         String body = read(
@@ -292,7 +295,7 @@ public final class AdminService implements ExchangeHandler {
                 ticket);
         ticket.awaitTurn(caller.identity());
         if (route.changes()) {
-            parts.identities().access().gate().requireStanding(caller.identity());
+            dependencies.identities().access().gate().requireStanding(caller.identity());
         }
         AdminRequest.Charger charger =
                 (bucket, kind) -> exchange.charge().admit(caller.identity(), bucket, kind, ticket::endTurn);
@@ -316,7 +319,7 @@ public final class AdminService implements ExchangeHandler {
     private Answer run(AdminRequest request, AuditNotes audit, Ticket ticket)
             throws BackupException, AdminException, RefusedException, RequestException {
         audit.runs(request);
-        ActCheck check = request.checkedBy(parts.identities().safeguards());
+        ActCheck check = request.checkedBy(dependencies.identities().safeguards());
         Object document;
         try {
             document = request.route().operation().run(request);

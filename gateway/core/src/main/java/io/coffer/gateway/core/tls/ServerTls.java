@@ -71,7 +71,7 @@ public final class ServerTls implements AutoCloseable {
         this.clock = clock;
         this.revision = source.revision();
         CertificateSelector.Loaded first = CertificateSelector.Loaded.of(source.identity(), null);
-        tellEnd(server, first);
+        warnOfExpiry(server, first);
         this.shown = new CertificateSelector(first, others(Map.of()), clock.instant());
     }
 
@@ -190,7 +190,7 @@ public final class ServerTls implements AutoCloseable {
             found.requireWhole();
             CertificateSelector.Loaded next = CertificateSelector.Loaded.of(found, onlyFor);
             LOG.info("{} has a new certificate, which expires on {}", owner, next.expires());
-            tellEnd(owner, next);
+            warnOfExpiry(owner, next);
             return next;
         } catch (IOException | IllegalArgumentException e) {
             if (!isNews(owner, e)) {
@@ -215,7 +215,7 @@ public final class ServerTls implements AutoCloseable {
         return !problem.equals(complaints.put(about, problem));
     }
 
-    private void tellEnd(String owner, CertificateSelector.Loaded certificate) {
+    private void warnOfExpiry(String owner, CertificateSelector.Loaded certificate) {
         if (certificate.expires().isBefore(clock.instant().plus(WARNING))) {
             LOG.warn("the certificate of {} expires on {}", owner, certificate.expires());
         }

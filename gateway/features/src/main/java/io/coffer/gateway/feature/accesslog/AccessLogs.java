@@ -65,7 +65,7 @@ public final class AccessLogs implements AccessLog, Measured {
     /** Streams that write at the same time. */
     private static final int AT_A_TIME = 64;
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final LogLedger ledger;
     private final LogUploads uploads;
     private final LogConfigurations configurations;
@@ -78,7 +78,7 @@ public final class AccessLogs implements AccessLog, Measured {
      *
      * @param random a source for the calling thread
      */
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             BucketDocuments documents,
             BucketService buckets,
@@ -93,17 +93,21 @@ public final class AccessLogs implements AccessLog, Measured {
             InstantSource clock,
             Supplier<RandomGenerator> random) {}
 
-    public AccessLogs(Parts parts) {
-        this(parts, LogLedger.Room.DEFAULT);
+    public AccessLogs(Dependencies dependencies) {
+        this(dependencies, LogLedger.Room.DEFAULT);
     }
 
-    AccessLogs(Parts parts, LogLedger.Room room) {
-        this.parts = parts;
+    AccessLogs(Dependencies dependencies, LogLedger.Room room) {
+        this.dependencies = dependencies;
         this.ledger = new LogLedger(room);
-        LogTargets targets = new LogTargets(parts);
+        LogTargets targets = new LogTargets(dependencies);
         this.uploads = new LogUploads(
-                parts.objects(), parts.encryption(), targets, parts.metadata().idClock(), parts.random());
-        this.configurations = new LogConfigurations(parts.metadata(), parts.buckets(), targets, uploads);
+                dependencies.objects(),
+                dependencies.encryption(),
+                targets,
+                dependencies.metadata().idClock(),
+                dependencies.random());
+        this.configurations = new LogConfigurations(dependencies.metadata(), dependencies.buckets(), targets, uploads);
     }
 
     public LogConfigurations configurations() {
@@ -150,14 +154,14 @@ public final class AccessLogs implements AccessLog, Measured {
     /** A download may end while the metadata cannot be asked. Its line is kept all the same. */
     private Switches switchesOf(Bucket bucket) {
         try {
-            return parts.profiles().ofBucket(bucket);
+            return dependencies.profiles().ofBucket(bucket);
         } catch (RequestException e) {
-            return parts.profiles().lastOfCluster();
+            return dependencies.profiles().lastOfCluster();
         }
     }
 
     private LogStream newStream(LogRoute route, Spool files) {
-        return new LogStream(route, files, uploads, ledger, parts.clock());
+        return new LogStream(route, files, uploads, ledger, dependencies.clock());
     }
 
     /**
@@ -197,9 +201,9 @@ public final class AccessLogs implements AccessLog, Measured {
         Spool files = new Spool(
                 home,
                 DIRECTORY,
-                parts.sealer(),
-                () -> parts.metadata().isKnownToHaveReached(KnownVersions.RELEASE_0_6),
-                parts.clock().millis());
+                dependencies.sealer(),
+                () -> dependencies.metadata().isKnownToHaveReached(KnownVersions.RELEASE_0_6),
+                dependencies.clock().millis());
         try {
             for (String file : files.files()) {
                 adopt(files, file);
@@ -238,7 +242,7 @@ public final class AccessLogs implements AccessLog, Measured {
     }
 
     LogSweeper sweeper() {
-        return new LogSweeper(parts.buckets(), configurations, ledger, parts.clock());
+        return new LogSweeper(dependencies.buckets(), configurations, ledger, dependencies.clock());
     }
 
     /** @param last whether the gateway stops, so that objects are completed before they are due */

@@ -192,16 +192,16 @@ final class LogStream {
 
     private void drop(int lines, LogLedger.Loss why, Exception cause) {
         ledger.countDropped(why, lines);
-        tell("is dropped: " + cause.getMessage());
+        warnOnce("is dropped: " + cause.getMessage());
     }
 
     private void failed(String what) {
         failedAtMillis = clock.millis();
         ledger.countFailure();
-        tell(what);
+        warnOnce(what);
     }
 
-    private void tell(String what) {
+    private void warnOnce(String what) {
         if (!what.equals(trouble)) {
             LOG.warn(
                     "the access log of {} for the bucket {} {}",

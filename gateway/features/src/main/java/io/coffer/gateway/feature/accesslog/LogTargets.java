@@ -54,14 +54,14 @@ final class LogTargets {
     private final AccessLists lists;
     private final SwitchSource switches;
 
-    LogTargets(AccessLogs.Parts parts) {
-        this.metadata = parts.metadata();
-        this.documents = parts.documents();
-        this.facts = parts.facts();
-        this.access = parts.access();
-        this.rights = parts.rights();
-        this.lists = parts.lists();
-        this.switches = parts.profiles();
+    LogTargets(AccessLogs.Dependencies dependencies) {
+        this.metadata = dependencies.metadata();
+        this.documents = dependencies.documents();
+        this.facts = dependencies.facts();
+        this.access = dependencies.access();
+        this.rights = dependencies.rights();
+        this.lists = dependencies.lists();
+        this.switches = dependencies.profiles();
     }
 
     /** Null if the bucket has no logging. */

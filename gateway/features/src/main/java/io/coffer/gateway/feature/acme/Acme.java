@@ -41,7 +41,7 @@ public final class Acme implements Measured {
     private final LongAdder answered =
             metrics.counter("coffer.acme.challenges", "Requests for HTTP challenges that this gateway has answered");
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final AcmeLedger ledger;
     private final AcmeSecrets secrets;
     private final Recent<String, AcmeState> recent;
@@ -50,7 +50,7 @@ public final class Acme implements Measured {
 
     private record Configured(AcmeSettings settings, Trust trust) {}
 
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             ClusterMapCache maps,
             Sealer sealer,
@@ -58,11 +58,11 @@ public final class Acme implements Measured {
             OutboundGuard guard,
             InstantSource clock) {}
 
-    public Acme(Parts parts) {
-        this.parts = parts;
-        this.ledger = new AcmeLedger(parts.metadata());
-        this.secrets = new AcmeSecrets(parts.metadata(), parts.sealer());
-        this.recent = new Recent<>(parts.clock());
+    public Acme(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.ledger = new AcmeLedger(dependencies.metadata());
+        this.secrets = new AcmeSecrets(dependencies.metadata(), dependencies.sealer());
+        this.recent = new Recent<>(dependencies.clock());
         this.watch = new AcmeWatch(ledger, secrets);
     }
 
@@ -86,7 +86,7 @@ public final class Acme implements Measured {
     /** Reads the authority's directory. It registers no account, because a key for that may be valid only once. */
     public void test(AcmeSettings settings, Trust trust) throws IOException {
         AcmeSession session = new AcmeSession(
-                settings.directory(), new WebClient(parts.guard(), trust, CALL_TIMEOUT, MAX_ANSWER_BYTES));
+                settings.directory(), new WebClient(dependencies.guard(), trust, CALL_TIMEOUT, MAX_ANSWER_BYTES));
         try {
             session.resourceUrl(Resource.NEW_ORDER);
             if (session.getMetadata().isExternalAccountRequired()
@@ -101,15 +101,15 @@ public final class Acme implements Measured {
 
     AcmeOrders orders(AcmeSettings settings, Trust trust, NodeId self) {
         return new AcmeOrders(
-                parts,
-                new OrderStep.Parts(
+                dependencies,
+                new OrderStep.Dependencies(
                         self.toString(),
                         settings,
                         ledger,
                         secrets,
-                        new WebClient(parts.guard(), trust, CALL_TIMEOUT, MAX_ANSWER_BYTES),
+                        new WebClient(dependencies.guard(), trust, CALL_TIMEOUT, MAX_ANSWER_BYTES),
                         new DnsHook(settings.dnsHook(), settings.dnsHookTimeout()),
-                        parts.clock(),
+                        dependencies.clock(),
                         counters));
     }
 

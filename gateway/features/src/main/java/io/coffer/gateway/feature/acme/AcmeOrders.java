@@ -28,18 +28,18 @@ final class AcmeOrders {
     private static final Duration LONGEST_SLEEP = Duration.ofSeconds(5);
     private static final Duration DISABLED = Duration.ofMinutes(1);
 
-    private final Acme.Parts cluster;
-    private final OrderStep.Parts parts;
+    private final Acme.Dependencies cluster;
+    private final OrderStep.Dependencies dependencies;
     private final AcmeSettings settings;
     private final AcmeLedger ledger;
     private final String self;
 
-    AcmeOrders(Acme.Parts cluster, OrderStep.Parts parts) {
+    AcmeOrders(Acme.Dependencies cluster, OrderStep.Dependencies dependencies) {
         this.cluster = cluster;
-        this.parts = parts;
-        this.settings = parts.settings();
-        this.ledger = parts.ledger();
-        this.self = parts.self();
+        this.dependencies = dependencies;
+        this.settings = dependencies.settings();
+        this.ledger = dependencies.ledger();
+        this.self = dependencies.self();
     }
 
     Job job() {
@@ -97,12 +97,12 @@ final class AcmeOrders {
     }
 
     private Step.Progress work() throws RefusedException, RequestException, GeneralSecurityException {
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         AcmeState known = ledger.read();
         List<String> all = wanted(known);
         List<String> wanted = all.stream().limit(AcmeState.MAX_CERTIFICATES).toList();
         String key = known.account().key().isEmpty()
-                ? parts.secrets().newKey()
+                ? dependencies.secrets().newKey()
                 : known.account().key();
         AcmeState state = ledger.updateAs(self, stored -> withNames(withDirectory(stored, key, now), wanted, now));
 
@@ -119,7 +119,7 @@ final class AcmeOrders {
                 .min(Comparator.comparing((AcmeCertificate one) -> one.order() == null)
                         .thenComparingLong(AcmeCertificate::nextMillis));
         if (due.isPresent()) {
-            new OrderStep(parts, state.account(), due.get()).run();
+            new OrderStep(dependencies, state.account(), due.get()).run();
             return Step.Progress.MORE;
         }
         if (all.size() > wanted.size()) {
@@ -169,13 +169,13 @@ final class AcmeOrders {
     /** The entry goes first, because one that names an erased certificate could become wanted again. */
     private void forget(AcmeCertificate retired) throws RefusedException, RequestException {
         if (retired.order() != null) {
-            parts.hook().withdraw(retired.name(), retired.order());
+            dependencies.hook().withdraw(retired.name(), retired.order());
         }
         ledger.updateAs(
                 self,
                 state -> state.with(state.certificates().stream()
                         .filter(one -> !one.name().equals(retired.name()))
                         .toList()));
-        parts.secrets().eraseCertificate(retired.name());
+        dependencies.secrets().eraseCertificate(retired.name());
     }
 }

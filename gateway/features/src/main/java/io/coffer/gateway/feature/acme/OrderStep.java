@@ -51,7 +51,7 @@ final class OrderStep {
     private static final Duration MAX_WAIT = Duration.ofDays(7);
     private static final int MAX_ERROR_CHARS = 300;
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final AcmeSettings settings;
     private final AcmeSession session;
     private final AcmeCertificate before;
@@ -62,7 +62,7 @@ final class OrderStep {
     private boolean spent;
 
     /** @param self the id of this gateway */
-    record Parts(
+    record Dependencies(
             String self,
             AcmeSettings settings,
             AcmeLedger ledger,
@@ -74,10 +74,10 @@ final class OrderStep {
 
     record Counters(LongAdder orders, LongAdder certificates, LongAdder failures) {}
 
-    OrderStep(Parts parts, AcmeState.Account account, AcmeCertificate certificate) {
-        this.parts = parts;
-        this.settings = parts.settings();
-        this.session = new AcmeSession(settings.directory(), parts.web());
+    OrderStep(Dependencies dependencies, AcmeState.Account account, AcmeCertificate certificate) {
+        this.dependencies = dependencies;
+        this.settings = dependencies.settings();
+        this.session = new AcmeSession(settings.directory(), dependencies.web());
         this.account = account;
         this.before = certificate;
         this.name = certificate.name();
@@ -103,7 +103,7 @@ final class OrderStep {
 
     private Login login()
             throws AcmeException, IOException, GeneralSecurityException, RefusedException, RequestException {
-        KeyPair key = parts.secrets().key(account.key());
+        KeyPair key = dependencies.secrets().key(account.key());
         String email = settings.email();
         if (account.url().isEmpty()) {
             AccountBuilder builder = new AccountBuilder().useKeyPair(key).agreeToTermsOfService();
@@ -129,11 +129,11 @@ final class OrderStep {
 
     /** The attempt counts as failed until its order is stored, so a gateway that keeps crashing here backs off too. */
     private void place(Login login) throws AcmeException, GeneralSecurityException, RefusedException, RequestException {
-        String key = parts.secrets().newKey();
+        String key = dependencies.secrets().newKey();
         long retry = now() + before.backoffMillis();
         save(one -> one.withFailures(before.failures() + 1, one.error()).waitingUntil(retry));
         String url = login.newOrder().domain(name).create().getLocation().toString();
-        parts.counters().orders().increment();
+        dependencies.counters().orders().increment();
         PendingOrder pending = new PendingOrder(url, key, settings.usesDns(name), "", 0);
         save(one ->
                 one.withFailures(before.failures(), one.error()).with(pending).waitingUntil(0));
@@ -148,10 +148,10 @@ final class OrderStep {
             return;
         }
         PendingOrder pending = stored.answering("");
-        parts.hook().withdraw(name, stored);
+        dependencies.hook().withdraw(name, stored);
         save(one -> one.with(pending));
         if (status == Status.READY) {
-            order.execute(parts.secrets().key(pending.key()));
+            order.execute(dependencies.secrets().key(pending.key()));
             await(pending.askedAt(now()));
         } else if (status == Status.PROCESSING) {
             await(pending);
@@ -191,7 +191,7 @@ final class OrderStep {
             return;
         }
         if (challenge.getStatus() == Status.PENDING) {
-            parts.hook().publish(name, pending);
+            dependencies.hook().publish(name, pending);
             // The hook may have run for minutes, in which another gateway may have taken over.
             save(UnaryOperator.identity());
             challenge.trigger();
@@ -215,7 +215,7 @@ final class OrderStep {
             throws AcmeException, IOException, GeneralSecurityException, RefusedException, RequestException {
         byte[] pem = AcmeSecrets.pem(
                 order.getCertificate().getCertificateChain(),
-                parts.secrets().key(pending.key()).getPrivate());
+                dependencies.secrets().key(pending.key()).getPrivate());
         TlsIdentity identity = new TlsIdentity(pem, pem);
         spent = true;
         identity.requireUsable();
@@ -223,9 +223,9 @@ final class OrderStep {
         if (!identity.isFor(name) || end <= now()) {
             throw new AcmeException("the authority has sent a certificate that has expired or is for another name");
         }
-        long revision = parts.secrets().putCertificate(name, pem);
+        long revision = dependencies.secrets().putCertificate(name, pem);
         save(one -> one.issued(revision, end, now()));
-        parts.counters().certificates().increment();
+        dependencies.counters().certificates().increment();
         LOG.info("{} has a new certificate, which expires on {}", name, identity.expires());
     }
 
@@ -242,24 +242,29 @@ final class OrderStep {
         }
         boolean refused = !problem.isEmpty() && !problem.endsWith(":badNonce") && status < 500 && status != 429;
         boolean drop = spent || refused || status == 404;
-        PendingOrder current =
-                parts.ledger().read().find(name).map(AcmeCertificate::order).orElse(null);
+        PendingOrder current = dependencies
+                .ledger()
+                .read()
+                .find(name)
+                .map(AcmeCertificate::order)
+                .orElse(null);
         if (drop && current != null) {
-            parts.hook().withdraw(name, current);
+            dependencies.hook().withdraw(name, current);
         }
         String cause = describe(failure);
         long retry = now() + Math.max(before.backoffMillis(), retryAfter(MAX_WAIT));
         long others = status >= 400 && session.retryAfter().isPositive() ? now() + retryAfter(MAX_SHARED_WAIT) : 0;
-        parts.ledger()
+        dependencies
+                .ledger()
                 .updateAs(
-                        parts.self(),
+                        dependencies.self(),
                         state -> state.changeAll(one -> one.waitingUntil(Math.max(one.waitMillis(), others)))
                                 .change(
                                         name,
                                         one -> one.with(drop ? null : one.order())
                                                 .withFailures(before.failures() + 1, cause)
                                                 .waitingUntil(retry)));
-        parts.counters().failures().increment();
+        dependencies.counters().failures().increment();
         LOG.warn("the order of a certificate for {} has failed: {}", name, cause);
     }
 
@@ -282,15 +287,19 @@ final class OrderStep {
     }
 
     private void save(AcmeState.Account changed) throws RefusedException, RequestException {
-        parts.ledger().updateAs(parts.self(), state -> parts.secrets().resealed(state.with(changed)));
+        dependencies
+                .ledger()
+                .updateAs(dependencies.self(), state -> dependencies.secrets().resealed(state.with(changed)));
         account = changed;
     }
 
     private void save(UnaryOperator<AcmeCertificate> change) throws RefusedException, RequestException {
-        parts.ledger().updateAs(parts.self(), state -> parts.secrets().resealed(state.change(name, change)));
+        dependencies
+                .ledger()
+                .updateAs(dependencies.self(), state -> dependencies.secrets().resealed(state.change(name, change)));
     }
 
     private long now() {
-        return parts.clock().millis();
+        return dependencies.clock().millis();
     }
 }

@@ -45,7 +45,7 @@ public final class AddressWatch implements Measured {
     private final MetricSet metrics = new MetricSet();
     private final Signal wanted = new Signal();
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final IssuedCertificates certificates;
     private final NamedValue<SharedAddresses, RequestException> value;
 
@@ -58,7 +58,7 @@ public final class AddressWatch implements Measured {
     /** The last obstacles that were logged. Used by the loading thread. */
     private List<String> obstacles = List.of();
 
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             ClusterMapCache maps,
             Sealer sealer,
@@ -66,10 +66,10 @@ public final class AddressWatch implements Measured {
             LocalNetwork network,
             InstantSource clock) {}
 
-    public AddressWatch(Parts parts) {
-        this.parts = parts;
-        this.certificates = new IssuedCertificates(parts.metadata(), parts.sealer());
-        this.value = SharedAddresses.stored(parts.metadata());
+    public AddressWatch(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.certificates = new IssuedCertificates(dependencies.metadata(), dependencies.sealer());
+        this.value = SharedAddresses.stored(dependencies.metadata());
         metrics.include(new AddressMetrics(() -> known, address -> held.contains(address)));
     }
 
@@ -115,7 +115,7 @@ public final class AddressWatch implements Measured {
     void load(NodeId self) throws RequestException, RefusedException, GeneralSecurityException, IOException {
         SharedAddresses shared = value.read().value();
         known = shared;
-        parts.hosts().share(shared.name());
+        dependencies.hosts().share(shared.name());
         AddressSignal own = signal;
         if (own != null) {
             own.follow(shared.addresses().isEmpty() ? shared : report(self, shared));
@@ -125,12 +125,13 @@ public final class AddressWatch implements Measured {
 
     private SharedAddresses report(NodeId self, SharedAddresses shared)
             throws RequestException, RefusedException, IOException {
-        List<LocalNetwork.Link> links = parts.network().links();
+        List<LocalNetwork.Link> links = dependencies.network().links();
         Map<String, SharedAddress.Candidate> offers = new HashMap<>();
         List<String> found = new ArrayList<>();
         for (SharedAddress one : shared.addresses()) {
             boolean holds = links.stream().anyMatch(link -> link.address().equals(one.address()));
-            parts.network()
+            dependencies
+                    .network()
                     .obstacle(one.address(), listen)
                     .ifPresentOrElse(
                             found::add,
@@ -142,12 +143,12 @@ public final class AddressWatch implements Measured {
             found.forEach(obstacle -> LOG.warn("this host stands aside: {}", obstacle));
             obstacles = found;
         }
-        ClusterMap map = parts.maps().get();
+        ClusterMap map = dependencies.maps().get();
         UnaryOperator<SharedAddress> change = one -> one.reported(
                 self,
                 Optional.ofNullable(offers.get(one.address())),
                 map,
-                parts.clock().millis());
+                dependencies.clock().millis());
         return shared.map(change).equals(shared)
                 ? shared
                 : value.update(current -> current.map(change)).value();
@@ -163,7 +164,7 @@ public final class AddressWatch implements Measured {
         return listen.isPresent() && signal == null
                 ? Optional.of(
                         "shared addresses need gateways that run under the systemd units of this release, and this one does not: use a load balancer")
-                : parts.network().obstacleToNew(address, listen);
+                : dependencies.network().obstacleToNew(address, listen);
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class BucketEvents implements Measured {
     private final FairShares shares;
     private final InstantSource clock;
 
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             ChangeLogs logs,
             BucketService buckets,
@@ -50,17 +50,23 @@ public final class BucketEvents implements Measured {
             InstantSource clock,
             SecureRandom secrets) {}
 
-    public BucketEvents(Parts parts) {
-        metadata = parts.metadata();
-        shares = parts.shares();
-        clock = parts.clock();
-        targets = new EventTargets(metadata, parts.sealer(), parts.secrets());
-        connections = new TargetConnections(targets, parts.outbound(), clock);
-        logs = parts.logs();
-        rights = new EventRights(new Subscriptions(parts.buckets(), parts.documents()), parts.rights());
+    public BucketEvents(Dependencies dependencies) {
+        metadata = dependencies.metadata();
+        shares = dependencies.shares();
+        clock = dependencies.clock();
+        targets = new EventTargets(metadata, dependencies.sealer(), dependencies.secrets());
+        connections = new TargetConnections(targets, dependencies.outbound(), clock);
+        logs = dependencies.logs();
+        rights = new EventRights(
+                new Subscriptions(dependencies.buckets(), dependencies.documents()), dependencies.rights());
         notifications = new Notifications(
-                metadata, parts.buckets(), parts.documents(), targets, connections, logs.dispatcher()::wake);
-        watches = new Watches(metadata, parts.buckets(), logs, shares, parts.rights());
+                metadata,
+                dependencies.buckets(),
+                dependencies.documents(),
+                targets,
+                connections,
+                logs.dispatcher()::wake);
+        watches = new Watches(metadata, dependencies.buckets(), logs, shares, dependencies.rights());
         setAside = new SetAsideEvents(metadata, logs, rights, connections, counts);
     }
 
@@ -93,10 +99,10 @@ public final class BucketEvents implements Measured {
     public AutoCloseable start(Scheduler scheduler, NodeId self, WorkAssignment.Source share) {
         ExecutorService threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("event-delivery").factory());
-        DeliveryTurn.Parts parts =
-                new DeliveryTurn.Parts(metadata, targets, rights, connections, counts, new LaneMarks(), threads);
+        DeliveryTurn.Dependencies dependencies = new DeliveryTurn.Dependencies(
+                metadata, targets, rights, connections, counts, new ShardMarks(), threads);
         AutoCloseable job = logs.dispatcher()
-                .start(scheduler, JobKind.EVENT_DELIVERY, new EventConsumers(parts, shares), share, self);
+                .start(scheduler, JobKind.EVENT_DELIVERY, new EventConsumers(dependencies, shares), share, self);
         return () -> {
             try (connections) {
                 job.close();

@@ -36,13 +36,13 @@ import org.slf4j.LoggerFactory;
 final class DeliveryTurn {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryTurn.class);
 
-    /** Messages that are under way at a time. The events of one key always take the same lane. */
-    private static final int LANES = 8;
+    /** Messages that are under way at a time. The events of one key always take the same shard. */
+    private static final int SHARDS = 8;
 
-    /** A lane begins only its first message later than this, so that other buckets get their turns. */
+    /** A shard begins only its first message later than this, so that other buckets get their turns. */
     private static final Duration LENGTH = Duration.ofSeconds(5);
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Turn turn;
     private final BucketId bucket;
     private final TargetId targetId;
@@ -52,17 +52,17 @@ final class DeliveryTurn {
     /** The longest pause that the target has asked for. */
     private final LongAccumulator pauseMillis = new LongAccumulator(Math::max, 0);
 
-    record Parts(
+    record Dependencies(
             MetadataService metadata,
             EventTargets targets,
             EventRights rights,
             TargetConnections connections,
             EventCounts counts,
-            LaneMarks marks,
+            ShardMarks marks,
             ExecutorService threads) {}
 
-    DeliveryTurn(Parts parts, Turn turn, TargetId targetId) {
-        this.parts = parts;
+    DeliveryTurn(Dependencies dependencies, Turn turn, TargetId targetId) {
+        this.dependencies = dependencies;
         this.turn = turn;
         this.bucket = turn.bucket();
         this.targetId = targetId;
@@ -72,7 +72,7 @@ final class DeliveryTurn {
     void run() throws RefusedException, RequestException, InterruptedException, ExecutionException {
         ChangeCursor cursor = advance(0);
         boolean wasFailing = cursor.failures() > 0;
-        Map<Integer, LaneMarks.Mark> marks = parts.marks().take(turn, cursor);
+        Map<Integer, ShardMarks.Mark> marks = dependencies.marks().take(turn, cursor);
         while (!isOver()) {
             ChangesPage page = turn.read(cursor.position());
             if (page.last() == cursor.position()) {
@@ -80,7 +80,7 @@ final class DeliveryTurn {
             }
             cursor = advance(deliver(page, cursor, marks));
         }
-        parts.marks().keep(turn, cursor, marks);
+        dependencies.marks().keep(turn, cursor, marks);
         if (!failure().isEmpty() && !wasFailing) {
             LOG.warn(
                     "events wait for the target {}: {}; 'coffer admin event backlog' lists them",
@@ -102,11 +102,12 @@ final class DeliveryTurn {
     }
 
     /** Returns the position up to which the target has acknowledged everything that was not set aside. */
-    private long deliver(ChangesPage page, ChangeCursor cursor, Map<Integer, LaneMarks.Mark> marks)
+    private long deliver(ChangesPage page, ChangeCursor cursor, Map<Integer, ShardMarks.Mark> marks)
             throws RefusedException, RequestException, InterruptedException, ExecutionException {
         long position = cursor.position();
         EventRules rules = EventRules.decode(page.definition());
-        EventTarget target = parts.targets()
+        EventTarget target = dependencies
+                .targets()
                 .find(targetId)
                 .filter(found -> found.isOpenTo(rules.owner()))
                 .orElse(null);
@@ -114,7 +115,7 @@ final class DeliveryTurn {
             failure.set("the target was removed, or the bucket's account may no longer use it");
             return position;
         }
-        String stop = parts.rights().stop(bucket, targetId, rules.owner(), rules.author());
+        String stop = dependencies.rights().stop(bucket, targetId, rules.owner(), rules.author());
         if (!stop.isEmpty()) {
             failure.set(stop);
             return position;
@@ -123,7 +124,7 @@ final class DeliveryTurn {
             // The check may repeat an earlier event of a key, which the later ones must then follow.
             marks.clear();
             try {
-                return new RefusalCheck(parts, turn, target, cursor).run(page);
+                return new RefusalCheck(dependencies, turn, target, cursor).run(page);
             } catch (IOException e) {
                 fail(e);
                 return position;
@@ -137,51 +138,51 @@ final class DeliveryTurn {
                     rules,
                     position + 1,
                     page.first() - 1,
-                    parts.metadata().dateClock().millis());
-            if (!LeasedWork.<Boolean>run(turn, parts.threads(), List.of(() -> send(target, notice)))
+                    dependencies.metadata().dateClock().millis());
+            if (!LeasedWork.<Boolean>run(turn, dependencies.threads(), List.of(() -> send(target, notice)))
                     .getFirst()) {
                 return position;
             }
-            countLoss(parts, target, rules, lost);
+            countLoss(dependencies, target, rules, lost);
         }
-        Map<Integer, List<Integer>> lanes = IntStream.range(0, page.changes().size())
+        Map<Integer, List<Integer>> shards = IntStream.range(0, page.changes().size())
                 .boxed()
                 .collect(Collectors.groupingBy(
-                        index -> Math.floorMod(page.changes().get(index).key().hashCode(), LANES)));
+                        index -> Math.floorMod(page.changes().get(index).key().hashCode(), SHARDS)));
         List<Callable<Integer>> work = new ArrayList<>();
-        String cluster = parts.metadata().clusterId();
+        String cluster = dependencies.metadata().clusterId();
         Function<EventRules.Event, EventMessage> messages =
                 event -> EventJson.message(cluster, bucket, rules, event, target);
-        ChangesPage disclosed = parts.rights().disclosed(bucket, target, page);
-        lanes.forEach((lane, indexes) ->
-                work.add(() -> deliverLane(disclosed, new Lane(lane, indexes, marks), rules, target, messages)));
-        int delivered = LeasedWork.run(turn, parts.threads(), work).stream()
+        ChangesPage disclosed = dependencies.rights().disclosed(bucket, target, page);
+        shards.forEach((shard, indexes) ->
+                work.add(() -> deliverShard(disclosed, new Shard(shard, indexes, marks), rules, target, messages)));
+        int delivered = LeasedWork.run(turn, dependencies.threads(), work).stream()
                 .reduce(page.changes().size(), Math::min);
         return page.first() + delivered - 1;
     }
 
-    static void countLoss(Parts parts, EventTarget target, EventRules rules, long lost) {
+    static void countLoss(Dependencies dependencies, EventTarget target, EventRules rules, long lost) {
         LOG.error(
                 "the target {} has missed {} changes of bucket {}, because the change log was full or too old",
                 target.id().name(),
                 lost,
                 rules.bucket());
-        parts.counts().lost.add(lost);
+        dependencies.counts().lost.add(lost);
     }
 
     /** @param indexes those of its entries in the page */
-    private record Lane(int number, List<Integer> indexes, Map<Integer, LaneMarks.Mark> marks) {}
+    private record Shard(int number, List<Integer> indexes, Map<Integer, ShardMarks.Mark> marks) {}
 
     /** Returns the index of the first entry that it has not delivered. */
-    private int deliverLane(
+    private int deliverShard(
             ChangesPage page,
-            Lane lane,
+            Shard shard,
             EventRules rules,
             EventTarget target,
             Function<EventRules.Event, EventMessage> messages) {
-        LaneMarks.Mark earlier = lane.marks().get(lane.number());
+        ShardMarks.Mark earlier = shard.marks().get(shard.number());
         boolean begun = false;
-        for (int index : lane.indexes()) {
+        for (int index : shard.indexes()) {
             ObjectChange change = page.changes().get(index);
             long number = page.first() + index;
             Optional<EventRules.Event> event = rules.select(change, target.format());
@@ -190,8 +191,8 @@ final class DeliveryTurn {
                     return index;
                 }
                 begun = true;
-                lane.marks().put(lane.number(), new LaneMarks.Mark(number, change.tick()));
-                parts.counts().delivered.increment();
+                shard.marks().put(shard.number(), new ShardMarks.Mark(number, change.tick()));
+                dependencies.counts().delivered.increment();
             }
         }
         return page.changes().size();
@@ -199,10 +200,10 @@ final class DeliveryTurn {
 
     private boolean send(EventTarget target, EventMessage message) {
         try {
-            parts.connections().send(target, message);
+            dependencies.connections().send(target, message);
             return true;
         } catch (IOException e) {
-            parts.counts().failed.increment();
+            dependencies.counts().failed.increment();
             fail(e);
             return false;
         }

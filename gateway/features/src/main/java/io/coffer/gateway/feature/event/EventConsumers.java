@@ -25,13 +25,13 @@ final class EventConsumers implements ChangeDispatcher.Consumers {
     /** The least wait of a consumer that has lost entries, however young the remaining ones are. It raises the alarm. */
     private static final Duration AFTER_LOSS = Duration.ofMinutes(121);
 
-    private final DeliveryTurn.Parts parts;
+    private final DeliveryTurn.Dependencies dependencies;
     private final FairShares shares;
     private final Map<TargetId, Semaphore> places = new ConcurrentHashMap<>();
 
-    EventConsumers(DeliveryTurn.Parts parts, FairShares shares) {
+    EventConsumers(DeliveryTurn.Dependencies dependencies, FairShares shares) {
         this.shares = shares;
-        this.parts = parts;
+        this.dependencies = dependencies;
     }
 
     @Override
@@ -47,7 +47,7 @@ final class EventConsumers implements ChangeDispatcher.Consumers {
         place.acquire();
         try (Turns.Turn _ = target.belongsToCluster() ? null : awaitShare(new AccountId(target.account()))) {
             if (!turn.isEarly()) {
-                new DeliveryTurn(parts, turn, target).run();
+                new DeliveryTurn(dependencies, turn, target).run();
             }
         } finally {
             place.release();
@@ -68,6 +68,6 @@ final class EventConsumers implements ChangeDispatcher.Consumers {
 
     @Override
     public void tidy() {
-        parts.connections().closeIdle();
+        dependencies.connections().closeIdle();
     }
 }

@@ -45,7 +45,7 @@ final class RefusalCheck {
     /** Only the first probe begins later than this. */
     private static final Duration LENGTH = Duration.ofSeconds(5);
 
-    private final DeliveryTurn.Parts parts;
+    private final DeliveryTurn.Dependencies dependencies;
     private final Turn turn;
     private final EventTarget target;
     private final ChangeCursor cursor;
@@ -54,8 +54,8 @@ final class RefusalCheck {
     /** @param key empty for the notice of a loss */
     private record Waiting(long number, String key, String name, EventRules rules, EventMessage message) {}
 
-    RefusalCheck(DeliveryTurn.Parts parts, Turn turn, EventTarget target, ChangeCursor cursor) {
-        this.parts = parts;
+    RefusalCheck(DeliveryTurn.Dependencies dependencies, Turn turn, EventTarget target, ChangeCursor cursor) {
+        this.dependencies = dependencies;
         this.turn = turn;
         this.target = target;
         this.cursor = cursor;
@@ -93,7 +93,7 @@ final class RefusalCheck {
             setAside(first);
         }
         if (lost > 0) {
-            DeliveryTurn.countLoss(parts, target, first.rules(), lost);
+            DeliveryTurn.countLoss(dependencies, target, first.rules(), lost);
         }
         return first.number();
     }
@@ -107,13 +107,13 @@ final class RefusalCheck {
                 rules,
                 cursor.position() + 1,
                 last,
-                parts.metadata().idClock().millis());
+                dependencies.metadata().idClock().millis());
         return new Waiting(last, "", EventJson.LOSS, rules, message);
     }
 
     private List<Waiting> events(ChangesPage logged) throws RequestException {
-        ChangesPage page = parts.rights().disclosed(turn.bucket(), target, logged);
-        String cluster = parts.metadata().clusterId();
+        ChangesPage page = dependencies.rights().disclosed(turn.bucket(), target, logged);
+        String cluster = dependencies.metadata().clusterId();
         EventRules rules = EventRules.decode(page.definition());
         List<Waiting> events = new ArrayList<>();
         for (int i = 0; i < page.changes().size(); i++) {
@@ -175,22 +175,22 @@ final class RefusalCheck {
             throws IOException, RefusedException, RequestException, InterruptedException, ExecutionException {
         turn.advance(cursor.position(), "");
         try {
-            LeasedWork.run(turn, parts.threads(), List.<Callable<Waiting>>of(() -> {
-                parts.connections().send(target, event.message());
+            LeasedWork.run(turn, dependencies.threads(), List.<Callable<Waiting>>of(() -> {
+                dependencies.connections().send(target, event.message());
                 return event;
             }));
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof IOException failure)) {
                 throw e;
             }
-            parts.counts().failed.increment();
+            dependencies.counts().failed.increment();
             if (!(failure instanceof MessageRefusedException)) {
                 throw failure;
             }
             refusal = String.valueOf(failure.getMessage());
             return false;
         }
-        parts.counts().delivered.add(event.key().isEmpty() ? 0 : 1);
+        dependencies.counts().delivered.add(event.key().isEmpty() ? 0 : 1);
         return true;
     }
 
@@ -200,7 +200,7 @@ final class RefusalCheck {
                 rules.bucket(),
                 rules.owner(),
                 event.name(),
-                parts.metadata().idClock().millis(),
+                dependencies.metadata().idClock().millis(),
                 refusal,
                 event.message());
         try {
@@ -214,7 +214,7 @@ final class RefusalCheck {
             }
             throw e;
         }
-        parts.counts().setAside.increment();
+        dependencies.counts().setAside.increment();
         LOG.warn(
                 "an event of bucket {} was set aside for the target {}: {}; 'coffer admin event set-aside' lists it",
                 rules.bucket(),

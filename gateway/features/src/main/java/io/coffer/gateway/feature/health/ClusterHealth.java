@@ -68,7 +68,7 @@ public final class ClusterHealth implements Measured {
     private static final Duration INTERVAL = Duration.ofSeconds(20);
 
     private final MetricSet metrics = new MetricSet();
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final MetadataService metadata;
     private final JobStore<RequestException> jobs;
     private final NamedValue<HeldOrphans, RequestException> orphans;
@@ -99,7 +99,7 @@ public final class ClusterHealth implements Measured {
      * @param policy the configured protection scheme
      * @param copied see {@link Findings}
      */
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             Protections protections,
             Function<NodeId, Optional<List<DiskStatus>>> disks,
@@ -134,14 +134,14 @@ public final class ClusterHealth implements Measured {
      */
     public record Latest(List<Cause> causes, boolean complete) {}
 
-    public ClusterHealth(Parts parts) {
-        this.parts = parts;
-        this.metadata = parts.metadata();
+    public ClusterHealth(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.metadata = dependencies.metadata();
         this.jobs = new JobStore<>(metadata);
         this.orphans = new NamedValue<>(
                 metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
-        this.onsets = new Onsets(metadata, parts.clock().millis());
-        this.renewals = new StoredRenewal(metadata, parts.clock());
+        this.onsets = new Onsets(metadata, dependencies.clock().millis());
+        this.renewals = new StoredRenewal(metadata, dependencies.clock());
         metrics.onScrape(now -> {
             Surveyed last = latest;
             HealthMetrics.fill(now, last == null ? null : last.verdict(), last == null ? null : last.capacity());
@@ -169,7 +169,7 @@ public final class ClusterHealth implements Measured {
     /** One step of the job. */
     public void step() throws RefusedException {
         if (check(true).findings().isPresent()) {
-            onsets.store(parts.clock().millis());
+            onsets.store(dependencies.clock().millis());
         }
     }
 
@@ -192,7 +192,7 @@ public final class ClusterHealth implements Measured {
         Surveyed before = latest;
         long since = before != null && before.capacity() == null
                 ? before.verdict().all().getFirst().sinceMillis()
-                : parts.clock().millis();
+                : dependencies.clock().millis();
         Verdict verdict =
                 Verdict.of(RedundancyAlarms.unreachable("the system group", metadata.silentMetaservers()), since);
         latest = new Surveyed(verdict, null, List.of(), Optional.empty());
@@ -218,7 +218,7 @@ public final class ClusterHealth implements Measured {
     /** The periodic survey asks the groups less often the more there are. */
     private GroupAnswers askGroups(ClusterMap map, boolean periodic) throws RefusedException, RequestException {
         GroupAnswers answers = groupAnswers;
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         if (!periodic
                 || answers == null
                 || Math.abs(now - answers.millis())
@@ -232,7 +232,8 @@ public final class ClusterHealth implements Measured {
                     RepairSurvey.standIns(metadata, map, silent),
                     eventsSetAside(answering),
                     WaitingLock.overdue(metadata, answering),
-                    parts.secrecy()
+                    dependencies
+                            .secrecy()
                             .status(map, answering.size() == map.bucketGroups().size()),
                     now);
             groupAnswers = answers;
@@ -250,26 +251,26 @@ public final class ClusterHealth implements Measured {
     private Checked survey(boolean periodic) throws RefusedException, RequestException {
         ClusterMap map = metadata.clusterMap();
         GroupAnswers groups = askGroups(map, periodic);
-        RepairSurvey dataservers = RepairSurvey.ask(map, parts.disks());
+        RepairSurvey dataservers = RepairSurvey.ask(map, dependencies.disks());
         List<Disk> disks = DiskStates.now(map, dataservers::of);
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         String clusterDefault = map.diskClasses().stream().allMatch(DiskClass::isDefault)
                 ? ""
-                : parts.protections().defaults().cluster();
-        List<ProtectionPolicy> policies = ClassUse.policiesInUse(map, parts.policy(), clusterDefault);
+                : dependencies.protections().defaults().cluster();
+        List<ProtectionPolicy> policies = ClassUse.policiesInUse(map, dependencies.policy(), clusterDefault);
         Findings findings = new Findings(
                 now,
                 map,
                 metadata.query(new ClusterQuery.GetClusterId()),
-                parts.policy(),
+                dependencies.policy(),
                 lostAfter(map),
                 disks,
                 dataservers,
-                parts.hardware().survey(map, dataservers.answers()::containsKey),
+                dependencies.hardware().survey(map, dataservers.answers()::containsKey),
                 dataservers.outlook(map, groups.standIns()),
                 groups.silent(),
-                GroupSize.wanted(map, List.of(parts.policy())),
-                parts.copied().getAsBoolean(),
+                GroupSize.wanted(map, List.of(dependencies.policy())),
+                dependencies.copied().getAsBoolean(),
                 ClockAlarms.survey(metadata, now),
                 backups(),
                 diskBackup(),
@@ -280,8 +281,8 @@ public final class ClusterHealth implements Measured {
                 groups.encryption(),
                 renewals.last().map(renewal -> new RenewalProgress(renewal, map)),
                 dataservers.withChecks(jobs.reports(map), map, now),
-                parts.certificates().all(map),
-                parts.certificates().awaitsSwitch(),
+                dependencies.certificates().all(map),
+                dependencies.certificates().awaitsSwitch(),
                 Capacity.of(
                         disks,
                         dataservers.disks(),
@@ -291,19 +292,19 @@ public final class ClusterHealth implements Measured {
                                                 map, policies.getFirst().name(), new MemberSizes(dataservers.disks()))
                                         .free(),
                         keptBytes(),
-                        parts.history().growthPerDay(),
+                        dependencies.history().growthPerDay(),
                         now),
-                ClassUse.allOf(map, policies, disks, dataservers.disks(), parts.history(), now),
-                parts.tightQuotas().get(),
-                parts.bottlenecks().current(),
-                parts.tiers().losses(),
-                parts.residency().recentlyUnallowed(),
+                ClassUse.allOf(map, policies, disks, dataservers.disks(), dependencies.history(), now),
+                dependencies.tightQuotas().get(),
+                dependencies.bottlenecks().current(),
+                dependencies.tiers().losses(),
+                dependencies.residency().recentlyUnallowed(),
                 SharedAddresses.stored(metadata).read().value(),
                 OutgrownBucket.find(metadata),
-                parts.incidents().survey(),
-                parts.unfitTargets().get(),
-                parts.safeguards().approvals().toAnnounce(),
-                parts.safeguards().weakenings().active());
+                dependencies.incidents().survey(),
+                dependencies.unfitTargets().get(),
+                dependencies.safeguards().approvals().toAnnounce(),
+                dependencies.safeguards().weakenings().active());
         List<Alarm> alarms = findings.alarms();
         Map<String, Long> known = alarms.isEmpty() ? Map.of() : onsets.read();
         Verdict verdict = Verdict.of(findings, alarms, id -> known.getOrDefault(id, now));
@@ -337,28 +338,29 @@ public final class ClusterHealth implements Measured {
     /** Unreadable notes are a problem of the backups, and must not hide the rest of the survey. */
     public BackupHealth backups() {
         try {
-            return parts.backups().health();
+            return dependencies.backups().health();
         } catch (BackupException e) {
             return new BackupHealth(0, false, String.valueOf(e.getMessage()));
         }
     }
 
     public DiskBackupHealth diskBackup() {
-        return parts.isCluster().getAsBoolean()
-                ? DiskBackupHealth.read(parts.diskBackups(), parts.clock().millis())
+        return dependencies.isCluster().getAsBoolean()
+                ? DiskBackupHealth.read(
+                        dependencies.diskBackups(), dependencies.clock().millis())
                 : DiskBackupHealth.UNAVAILABLE;
     }
 
     public Secrecy secrecy() {
-        return parts.secrecy();
+        return dependencies.secrecy();
     }
 
     public HardwareInventory hardware() {
-        return parts.hardware();
+        return dependencies.hardware();
     }
 
     public CertificateInventory certificates() {
-        return parts.certificates();
+        return dependencies.certificates();
     }
 
     @Override

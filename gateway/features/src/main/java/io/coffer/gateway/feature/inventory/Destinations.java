@@ -35,10 +35,10 @@ final class Destinations {
     private static final String CONFIGURE = "s3:PutInventoryConfiguration";
     private static final String MISSING = "The destination bucket does not exist.";
 
-    private final Inventories.Parts parts;
+    private final Inventories.Dependencies dependencies;
 
-    Destinations(Inventories.Parts parts) {
-        this.parts = parts;
+    Destinations(Inventories.Dependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     Inventory.Route accept(Bucket source, InventoryConfiguration asked, Request request) throws RequestException {
@@ -57,14 +57,16 @@ final class Destinations {
             throw refusal("The destination bucket must be in the same region as the source bucket.");
         }
         Request write = request.standingFor(List.of(), encryptionHeaders(named))
-                .with(parts.switches().ofBucket(target));
-        Encryption encryption =
-                named.encrypted() ? parts.encryption().ofWrite(write, target).encryption() : null;
+                .with(dependencies.switches().ofBucket(target));
+        Encryption encryption = named.encrypted()
+                ? dependencies.encryption().ofWrite(write, target).encryption()
+                : null;
         String key = encryption == null ? "" : encryption.key();
         boolean mayWrite = true;
         for (String sample : ReportKeys.of(source, asked).samples(request.nowMillis())) {
             Keys.checkNew(sample, write.switches().get(Switch.KEY_NAMING));
-            mayWrite &= parts.access()
+            mayWrite &= dependencies
+                            .access()
                             .ask(new AccessQuestion(
                                     write,
                                     Set.of("s3:PutObject"),
@@ -83,7 +85,11 @@ final class Destinations {
                             + SERVICE + ".");
         }
         Inventory.Route route = new Inventory.Route(
-                target.qualifiedName(), target.id().value(), !mayWrite, key, Author.of(request, parts.metadata()));
+                target.qualifiedName(),
+                target.id().value(),
+                !mayWrite,
+                key,
+                Author.of(request, dependencies.metadata()));
         if (named.encrypted()) {
             encryption(asked, route, target);
         }
@@ -94,13 +100,14 @@ final class Destinations {
         Target bucket = new Target.BucketTarget(source.name());
         List<String> fields =
                 asked.fields().stream().map(InventoryConfiguration.Field::label).toList();
-        parts.access()
+        dependencies
+                .access()
                 .require(new AccessQuestion(
                         request, Set.of(CONFIGURE), bucket, source, null, null, null, fields, Map.of()));
         String action = listAction(asked);
         Request listing = request.standingFor(
                 List.of(new QueryParameters.Parameter("prefix", asked.listedPrefix())), Headers.EMPTY);
-        if (parts.access().ask(new AccessQuestion(listing, Set.of(action), bucket, source, null)) == null) {
+        if (dependencies.access().ask(new AccessQuestion(listing, Set.of(action), bucket, source, null)) == null) {
             throw new RequestException(
                     RequestError.ACCESS_DENIED,
                     "An inventory lists keys, so it also needs " + action + " for the prefix of its filter.");
@@ -136,26 +143,27 @@ final class Destinations {
             throw refusal(
                     "The destination bucket was deleted and made again, and the new one does not invite inventories. Set the configuration again.");
         }
-        Bucket present = parts.metadata().again(source);
+        Bucket present = dependencies.metadata().again(source);
         List<Need> needs = new ArrayList<>(List.of(
                 new Need.Configuration(present, CONFIGURE),
                 new Need.Listing(present, listAction(configuration), configuration.listedPrefix())));
         ServiceWrite write = serviceWrite(source, configuration, route.key());
-        for (String sample :
-                ReportKeys.of(source, configuration).samples(parts.clock().millis())) {
+        for (String sample : ReportKeys.of(source, configuration)
+                .samples(dependencies.clock().millis())) {
             needs.add(new Need.Delivery(write, target, sample, false, route.byInvitation()));
         }
-        parts.rights().require(source.owner(), route.author(), needs);
+        dependencies.rights().require(source.owner(), route.author(), needs);
         return target;
     }
 
     WriteEncryption encryption(InventoryConfiguration configuration, Inventory.Route route, Bucket target)
             throws RequestException {
         if (!configuration.destination().encrypted()) {
-            return parts.encryption().ofOwnWrite(target);
+            return dependencies.encryption().ofOwnWrite(target);
         }
         Encryption.Method method = route.key().isEmpty() ? Encryption.Method.STORE_KEY : Encryption.Method.MANAGED_KEY;
-        return parts.encryption()
+        return dependencies
+                .encryption()
                 .ofOwnWrite(
                         target,
                         new BucketEncryption(method, route.key(), false, BucketEncryption.Blocked.NOTHING_SAID));
@@ -165,10 +173,10 @@ final class Destinations {
     private boolean invites(Bucket source, InventoryConfiguration configuration, String key, Bucket target)
             throws RequestException {
         ServiceWrite write = serviceWrite(source, configuration, key);
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         boolean invited = true;
         for (String sample : ReportKeys.of(source, configuration).samples(now)) {
-            Verdict verdict = write.verdict(parts.facts(), target, sample, now);
+            Verdict verdict = write.verdict(dependencies.facts(), target, sample, now);
             if (verdict.outcome() == Verdict.Outcome.EXPLICIT_DENY) {
                 throw refusal("The policy of the destination bucket denies s3:PutObject to the service " + SERVICE
                         + " in " + verdict.statements().getFirst().statement() + ".");
@@ -190,7 +198,7 @@ final class Destinations {
     }
 
     private Bucket find(String name, String tenant) throws RequestException {
-        return parts.metadata().findBucket(name, tenant).orElseThrow(() -> refusal(MISSING));
+        return dependencies.metadata().findBucket(name, tenant).orElseThrow(() -> refusal(MISSING));
     }
 
     private static RequestException refusal(String why) {

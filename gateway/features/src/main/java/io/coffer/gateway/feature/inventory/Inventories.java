@@ -35,13 +35,13 @@ public final class Inventories implements Measured {
     private static final int FILE_BYTES = (int) HeapShare.INVENTORY_FILE.bytes();
 
     private final InventoryCounts counts = new InventoryCounts();
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final StoredInventories stored;
     private final Destinations destinations;
     private volatile @Nullable Reports reports;
 
     /** @param random a source for the calling thread */
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             ClusterMapCache maps,
             BucketDocuments documents,
@@ -63,10 +63,10 @@ public final class Inventories implements Measured {
         LifecycleRules of(Bucket bucket) throws RequestException;
     }
 
-    public Inventories(Parts parts) {
-        this.parts = parts;
-        stored = new StoredInventories(parts.documents(), parts.buckets());
-        destinations = new Destinations(parts);
+    public Inventories(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        stored = new StoredInventories(dependencies.documents(), dependencies.buckets());
+        destinations = new Destinations(dependencies);
     }
 
     /** By their ids. */
@@ -102,7 +102,7 @@ public final class Inventories implements Measured {
                 asked.id(),
                 expected,
                 before -> before == null
-                        ? Inventory.of(asked, route, parts.clock().millis())
+                        ? Inventory.of(asked, route, dependencies.clock().millis())
                         : before.reconfigured(asked, route));
         wake();
         return revision;
@@ -123,7 +123,7 @@ public final class Inventories implements Measured {
             if (!found.configuration().enabled()) {
                 throw new RequestException(RequestError.INVALID_BUCKET_STATE, "The inventory is disabled.");
             }
-            return found.ordered(parts.clock().millis());
+            return found.ordered(dependencies.clock().millis());
         });
         wake();
     }
@@ -147,7 +147,7 @@ public final class Inventories implements Measured {
     }
 
     Reports reports(String gateway, WorkAssignment.Source share, int fileBytes) {
-        return new Reports(new Report.Context(parts, stored, destinations, gateway, fileBytes), counts, share);
+        return new Reports(new Report.Context(dependencies, stored, destinations, gateway, fileBytes), counts, share);
     }
 
     @Override

@@ -47,7 +47,7 @@ final class Report implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Report.class);
 
     private final Context context;
-    private final Inventories.Parts parts;
+    private final Inventories.Dependencies dependencies;
     private final Bucket source;
     private final Inventory claimed;
     private final Inventory.Attempt attempt;
@@ -72,7 +72,7 @@ final class Report implements AutoCloseable {
      * @param fileBytes the compressed size at which a data file is complete
      */
     record Context(
-            Inventories.Parts parts,
+            Inventories.Dependencies dependencies,
             StoredInventories stored,
             Destinations destinations,
             String gateway,
@@ -81,13 +81,13 @@ final class Report implements AutoCloseable {
     /** Claims an inventory. NoSuchConfiguration if it has changed since it was found to be due. */
     Report(Context context, Bucket bucket, Inventory due) throws RequestException {
         this.context = context;
-        parts = context.parts();
+        dependencies = context.dependencies();
         claimed = due;
         abandoned = due.attempt();
-        begunMillis = parts.clock().millis();
+        begunMillis = dependencies.clock().millis();
         renewedMillis = begunMillis;
         Inventory.Attempt own = new Inventory.Attempt(
-                parts.random().get().nextLong(), context.gateway(), begunMillis + LEASE.toMillis(), false);
+                dependencies.random().get().nextLong(), context.gateway(), begunMillis + LEASE.toMillis(), false);
         attempt = own;
         source = context.stored()
                 .change(
@@ -97,7 +97,11 @@ final class Report implements AutoCloseable {
                                 .with(own));
         keys = ReportKeys.of(source, due.configuration());
         listing = new SnapshotListing(
-                parts.metadata(), parts.maps(), source, due.configuration().listedPrefix(), own.seed());
+                dependencies.metadata(),
+                dependencies.maps(),
+                source,
+                due.configuration().listedPrefix(),
+                own.seed());
     }
 
     boolean isOf(Bucket bucket, Inventory inventory) {
@@ -112,10 +116,10 @@ final class Report implements AutoCloseable {
             if (abandoned != null && !abandoned.publishing()) {
                 deleteFiles(target, abandoned.seed());
             }
-            parts.objects().lookup().requireAllKnown(source);
-            columns = new ReportRows(parts, source, claimed.configuration());
+            dependencies.objects().lookup().requireAllKnown(source);
+            columns = new ReportRows(dependencies, source, claimed.configuration());
         }
-        if (parts.clock().millis() - renewedMillis > LEASE.toMillis() / 4) {
+        if (dependencies.clock().millis() - renewedMillis > LEASE.toMillis() / 4) {
             renew();
         }
         StringBuilder lines = new StringBuilder();
@@ -155,8 +159,8 @@ final class Report implements AutoCloseable {
     private void publish(String schema) throws RequestException, IOException {
         Bucket target = context.destinations().require(source, claimed);
         publishing = true;
-        long minute = update(
-                        own -> own.publishing(attempt.until(parts.clock().millis() + LEASE.toMillis()), begunMillis))
+        long minute = update(own ->
+                        own.publishing(attempt.until(dependencies.clock().millis() + LEASE.toMillis()), begunMillis))
                 .folderMinute();
         String links = files.valueStream()
                 .map(one -> "s3://" + target.name() + "/" + one.path("key").asString() + "\n")
@@ -175,7 +179,7 @@ final class Report implements AutoCloseable {
         put(target, keys.manifest(minute), "application/json", manifest);
         put(target, keys.checksum(minute), "text/plain", (md5(manifest) + "\n").getBytes(StandardCharsets.US_ASCII));
         Inventory.Result result =
-                new Inventory.Result(begunMillis, parts.clock().millis(), rows, bytes, keys.manifest(minute));
+                new Inventory.Result(begunMillis, dependencies.clock().millis(), rows, bytes, keys.manifest(minute));
         update(own -> own.completed(result, claimed.orderedMillis()));
     }
 
@@ -183,7 +187,8 @@ final class Report implements AutoCloseable {
         WriteEncryption encryption =
                 context.destinations().encryption(claimed.configuration(), claimed.route(), target);
         ObjectAttributes attributes = new ObjectAttributes(Map.of("content-type", type), Map.of());
-        parts.objects()
+        dependencies
+                .objects()
                 .put(
                         new NewObject(
                                 target,
@@ -201,7 +206,7 @@ final class Report implements AutoCloseable {
     }
 
     private void renew() throws RequestException {
-        renewedMillis = parts.clock().millis();
+        renewedMillis = dependencies.clock().millis();
         update(own -> own.with(attempt.until(renewedMillis + LEASE.toMillis())));
     }
 
@@ -224,7 +229,7 @@ final class Report implements AutoCloseable {
     boolean fail(String why) {
         boolean stored = false;
         try {
-            update(own -> own.failed(why, parts.clock().millis()));
+            update(own -> own.failed(why, dependencies.clock().millis()));
             stored = true;
             LOG.warn(
                     "the inventory {} of {} has failed: {}",
@@ -249,14 +254,14 @@ final class Report implements AutoCloseable {
         List<DeleteTarget> found = new ArrayList<>();
         while (true) {
             ObjectVersion version =
-                    parts.objects().lookup().find(target, keys.data(seed, found.size()), VersionSelector.LATEST);
+                    dependencies.objects().lookup().find(target, keys.data(seed, found.size()), VersionSelector.LATEST);
             if (version == null || version.deleteMarker()) {
                 break;
             }
             found.add(new DeleteTarget(
                     version.key(), new VersionSelector.Exact(version.version()), WriteCondition.NONE, -1, -1, false));
         }
-        parts.objects().deleteAll(target, found.reversed());
+        dependencies.objects().deleteAll(target, found.reversed());
     }
 
     @Override

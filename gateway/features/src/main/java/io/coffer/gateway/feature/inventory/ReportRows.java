@@ -61,16 +61,17 @@ final class ReportRows {
     private final @Nullable AccessControlList ofBucket;
     private final Map<AccountId, String> canonicalIds = new HashMap<>();
 
-    ReportRows(Inventories.Parts parts, Bucket bucket, InventoryConfiguration configuration) throws RequestException {
-        this.metadata = parts.metadata();
-        this.clock = parts.clock();
+    ReportRows(Inventories.Dependencies dependencies, Bucket bucket, InventoryConfiguration configuration)
+            throws RequestException {
+        this.metadata = dependencies.metadata();
+        this.clock = dependencies.clock();
         this.bucket = bucket;
         allVersions = configuration.allVersions();
         fields = configuration.fields().stream().sorted().toList();
-        switches = parts.switches().ofBucket(bucket);
-        lifecycle = parts.lifecycle().of(bucket);
-        replication = Subscriptions.of(parts.documents(), bucket).replication();
-        ofBucket = parts.facts().acl(bucket);
+        switches = dependencies.switches().ofBucket(bucket);
+        lifecycle = dependencies.lifecycle().of(bucket);
+        replication = Subscriptions.of(dependencies.documents(), bucket).replication();
+        ofBucket = dependencies.facts().acl(bucket);
     }
 
     /** The names of the columns, as the manifest has them. */

@@ -63,7 +63,7 @@ final class Reports implements AutoCloseable {
         this.context = context;
         this.counts = counts;
         this.share = share;
-        clock = context.parts().clock();
+        clock = context.dependencies().clock();
     }
 
     /** The job rests for as long as it has worked, so it takes at most half a processor. */
@@ -102,7 +102,7 @@ final class Reports implements AutoCloseable {
         long began = System.nanoTime();
         LongPredicate isMine = share.get();
         Survey survey = new Survey();
-        Pages.forEach(context.parts().buckets().pages(null), bucket -> {
+        Pages.forEach(context.dependencies().buckets().pages(null), bucket -> {
             if (bucket.state() == Bucket.State.ACTIVE && isMine.test(bucket.id().value())) {
                 context.stored().of(bucket).stream()
                         .filter(one -> one.configuration().enabled())

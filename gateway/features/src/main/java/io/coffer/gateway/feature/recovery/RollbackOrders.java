@@ -17,12 +17,12 @@ import io.coffer.gateway.store.bucket.RecoveryWindows;
 
 /** Starts and cancels rollbacks. {@link Rollbacks} carries them out. Thread-safe; blocks. */
 public final class RollbackOrders {
-    private final RollbackParts parts;
+    private final RollbackDependencies dependencies;
     private final RecoveryWindows windows;
 
-    public RollbackOrders(RollbackParts parts) {
-        this.parts = parts;
-        this.windows = parts.windows();
+    public RollbackOrders(RollbackDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.windows = dependencies.windows();
     }
 
     /** @param order has passed the checks of a {@link RollbackPlanner} */
@@ -37,7 +37,7 @@ public final class RollbackOrders {
             windows.change(new WindowCommand.StartRollback(bucket.id(), target == null ? order : order.into(target)));
         } catch (RefusedException e) {
             if (target != null) {
-                parts.buckets().delete(target);
+                dependencies.buckets().delete(target);
             }
             throw switch (e.refusal()) {
                 case OUTSIDE_WINDOW -> pastOf(bucket).outside(order.momentMicros());
@@ -53,9 +53,10 @@ public final class RollbackOrders {
         BucketSettings settings = BucketSettings.UNSET
                 .with(new BucketSetting.PublicAccess(PublicBlocks.EVERYTHING))
                 .with(new BucketSetting.Encrypted(bucket.settings().encryption()))
-                .withWindow(parts.defaults().window(bucket.owner()));
+                .withWindow(dependencies.defaults().window(bucket.owner()));
 
-        Bucket created = parts.buckets()
+        Bucket created = dependencies
+                .buckets()
                 .create(
                         new BucketName(bucket.tenant(), name),
                         bucket.anyCase(),
@@ -64,9 +65,9 @@ public final class RollbackOrders {
                         bucket.policy(),
                         settings);
         try {
-            parts.profiles().copy(bucket, created);
+            dependencies.profiles().copy(bucket, created);
         } catch (RequestException e) {
-            parts.buckets().delete(created);
+            dependencies.buckets().delete(created);
             throw e;
         }
         return created;
@@ -93,11 +94,11 @@ public final class RollbackOrders {
 
     /** Whether the requester may learn the keys that a rollback has changed. */
     public boolean seesKeys(Requester requester, Bucket bucket, RollbackOrder order) throws RequestException {
-        return new RollbackRights(parts, requester, bucket).seesKeys(order.prefix());
+        return new RollbackRights(dependencies, requester, bucket).seesKeys(order.prefix());
     }
 
     private BucketPast pastOf(Bucket bucket) throws RefusedException, RequestException {
-        return BucketPast.read(windows, bucket, parts.clock());
+        return BucketPast.read(windows, bucket, dependencies.clock());
     }
 
     private static RecoveryException running() {

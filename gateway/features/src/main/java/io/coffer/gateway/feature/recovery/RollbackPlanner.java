@@ -24,7 +24,7 @@ public final class RollbackPlanner {
     private static final int PAGES_PER_PLAN = 20;
     private static final int EXAMPLES_PER_KIND = 3;
 
-    private final RollbackParts parts;
+    private final RollbackDependencies dependencies;
     private final Rollbacks rollbacks;
     private final BucketPast past;
     private final RollbackRights rights;
@@ -49,12 +49,13 @@ public final class RollbackPlanner {
         }
     }
 
-    public RollbackPlanner(RollbackParts parts, Requester requester, BucketPast past) throws RequestException {
-        this.parts = parts;
-        this.rollbacks = parts.rollbacks();
+    public RollbackPlanner(RollbackDependencies dependencies, Requester requester, BucketPast past)
+            throws RequestException {
+        this.dependencies = dependencies;
+        this.rollbacks = dependencies.rollbacks();
         this.past = past;
-        this.rights = new RollbackRights(parts, requester, past.bucket());
-        this.suspects = new SuspectSettings(parts.windows(), parts.delivery(), parts.resources());
+        this.rights = new RollbackRights(dependencies, requester, past.bucket());
+        this.suspects = new SuspectSettings(dependencies.windows(), dependencies.delivery(), dependencies.resources());
     }
 
     /** The scope that brings a bucket back as it was at its deletion. */
@@ -89,7 +90,8 @@ public final class RollbackPlanner {
     }
 
     private boolean exists(Bucket beside, String name) throws RequestException {
-        return parts.buckets()
+        return dependencies
+                .buckets()
                 .find(new BucketName(beside.tenant(), name))
                 .filter(found -> found.state() != Bucket.State.CREATING)
                 .isPresent();

@@ -32,7 +32,7 @@ final class RollbackRights {
     private static final String PUT = "s3:PutObject";
     private static final String PUT_RULES = "s3:PutLifecycleConfiguration";
 
-    private final RollbackParts parts;
+    private final RollbackDependencies dependencies;
     private final AccessCheck access;
     private final FolderAccess folders;
     private final Requester requester;
@@ -40,13 +40,13 @@ final class RollbackRights {
     private final Request own;
     private final Request acting;
 
-    RollbackRights(RollbackParts parts, Requester requester, Bucket bucket) throws RequestException {
-        this.parts = parts;
-        this.access = parts.access();
-        this.folders = new FolderAccess(access, parts.resources());
+    RollbackRights(RollbackDependencies dependencies, Requester requester, Bucket bucket) throws RequestException {
+        this.dependencies = dependencies;
+        this.access = dependencies.access();
+        this.folders = new FolderAccess(access, dependencies.resources());
         this.requester = requester;
         this.bucket = bucket;
-        this.own = requester.signed().with(parts.resources().switches(bucket));
+        this.own = requester.signed().with(dependencies.resources().switches(bucket));
         Account root = requester.actsAs();
         if (root != null) {
             acting = own.authenticated(
@@ -65,7 +65,7 @@ final class RollbackRights {
     }
 
     String author() throws RequestException {
-        return isOperator() ? "" : Author.encode(Author.of(acting, parts.metadata()));
+        return isOperator() ? "" : Author.encode(Author.of(acting, dependencies.metadata()));
     }
 
     boolean seesKeys(String prefix) throws RequestException {
@@ -135,7 +135,7 @@ final class RollbackRights {
                     + own.switches().explain(Switch.ACCESS_MODE));
         }
         if (!bucket.policy().isEmpty()
-                && parts.protections().reservedForRoot(bucket.policy()).isPresent()) {
+                && dependencies.protections().reservedForRoot(bucket.policy()).isPresent()) {
             throw RecoveryException.denied(
                     "only a full operator can create a bucket with the protection policy " + bucket.policy());
         }

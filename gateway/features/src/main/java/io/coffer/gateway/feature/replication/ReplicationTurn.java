@@ -23,9 +23,9 @@ import io.coffer.gateway.feature.replication.link.ForeignLink;
 import io.coffer.gateway.feature.replication.link.Link;
 import io.coffer.gateway.feature.replication.link.OwnSite;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
-import io.coffer.gateway.feature.replication.transfer.Lanes;
 import io.coffer.gateway.feature.replication.transfer.Pace;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
+import io.coffer.gateway.feature.replication.transfer.TransferSlots;
 import io.coffer.gateway.feature.replication.transfer.Transfers;
 import io.coffer.gateway.store.change.Subscriptions;
 import io.coffer.gateway.store.change.Turn;
@@ -64,7 +64,7 @@ final class ReplicationTurn {
     /** How often a turn checks that it is still wanted. A forked group waits for several such periods. */
     static final Duration RENEW = Duration.ofSeconds(2);
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Turn turn;
     private final Bucket bucket;
     private final Partition partition;
@@ -104,12 +104,13 @@ final class ReplicationTurn {
         Link to(Bucket bucket, ReplicationDestination destination) throws IOException, RequestException;
     }
 
-    /** @param lanes by the name of a remote */
-    record Parts(OwnSite site, Links links, Function<String, Lanes> lanes, ReplicationCounts counts) {}
+    /** @param slots by the name of a remote */
+    record Dependencies(OwnSite site, Links links, Function<String, TransferSlots> slots, ReplicationCounts counts) {}
 
-    private ReplicationTurn(Parts parts, Turn turn, Bucket bucket, Partition partition, ByteBuffer definition)
+    private ReplicationTurn(
+            Dependencies dependencies, Turn turn, Bucket bucket, Partition partition, ByteBuffer definition)
             throws RefusedException, RequestException {
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.turn = turn;
         this.bucket = bucket;
         this.partition = partition;
@@ -129,18 +130,23 @@ final class ReplicationTurn {
                 .within(partition);
     }
 
-    static void take(Parts parts, Turn turn) throws RefusedException, RequestException, InterruptedException {
-        Bucket bucket =
-                parts.site().subscriptions().buckets().find(turn.bucket()).orElse(null);
-        try (Turns.Turn _ = bucket == null ? null : parts.site().awaitReplication(bucket)) {
-            takeInSlot(parts, turn);
+    static void take(Dependencies dependencies, Turn turn)
+            throws RefusedException, RequestException, InterruptedException {
+        Bucket bucket = dependencies
+                .site()
+                .subscriptions()
+                .buckets()
+                .find(turn.bucket())
+                .orElse(null);
+        try (Turns.Turn _ = bucket == null ? null : dependencies.site().awaitReplication(bucket)) {
+            takeInSlot(dependencies, turn);
         }
     }
 
     /** The bucket may have changed during the wait. */
-    private static void takeInSlot(Parts parts, Turn turn)
+    private static void takeInSlot(Dependencies dependencies, Turn turn)
             throws RefusedException, RequestException, InterruptedException {
-        Subscriptions subscriptions = parts.site().subscriptions();
+        Subscriptions subscriptions = dependencies.site().subscriptions();
         Bucket bucket = subscriptions.buckets().find(turn.bucket()).orElse(null);
         Subscription subscription = bucket == null
                 ? null
@@ -156,23 +162,23 @@ final class ReplicationTurn {
         // A partition that has just moved has taken its cursor along.
         Partition partition = bucket.partitionIn(turn.group()).orElse(null);
         if (partition != null) {
-            new ReplicationTurn(parts, turn, bucket, partition, subscription.definition()).run();
+            new ReplicationTurn(dependencies, turn, bucket, partition, subscription.definition()).run();
         }
     }
 
     private void run() throws RefusedException, RequestException, InterruptedException {
         String failure = "";
         try (Transfers transfers =
-                new Transfers(parts.lanes().apply(destination.bucket().remote()))) {
+                new Transfers(dependencies.slots().apply(destination.bucket().remote()))) {
             requireRights(bucket);
-            Link link = parts.links().to(bucket, destination);
+            Link link = dependencies.links().to(bucket, destination);
             if (cursor.failures() > 0) {
                 link.check();
             }
             work(link, transfers);
         } catch (IOException | RequestException e) {
             failure = Attempts.describe(e);
-            parts.counts().linkFailures.increment();
+            dependencies.counts().linkFailures.increment();
             if (cursor.failures() == 0) {
                 LOG.warn(
                         "the replication of bucket {} to {} waits: {}",
@@ -191,7 +197,7 @@ final class ReplicationTurn {
     /** Returns the window, which is wide if there is memory for that. */
     private int widen() throws RequestException {
         if (wide == null) {
-            wide = parts.site().tryWindow(bucket, WINDOW);
+            wide = dependencies.site().tryWindow(bucket, WINDOW);
         }
         return window();
     }
@@ -230,14 +236,14 @@ final class ReplicationTurn {
                 if (!isStillWanted()) {
                     return;
                 }
-                givesWay = parts.site().shares().replications().waiting() > 0;
+                givesWay = dependencies.site().shares().replications().waiting() > 0;
             }
         }
     }
 
     /** The partition may have been split, the rules may have changed, and the bucket's account may have lost the use of the destination. */
     private boolean isStillWanted() throws IOException, RequestException {
-        Subscriptions subscriptions = parts.site().subscriptions();
+        Subscriptions subscriptions = dependencies.site().subscriptions();
         Bucket now = subscriptions.buckets().find(bucket.id()).orElse(null);
         if (now == null
                 || !turn.wanted().getAsBoolean()
@@ -253,13 +259,13 @@ final class ReplicationTurn {
                 return false;
             }
         }
-        parts.links().to(now, destination);
+        dependencies.links().to(now, destination);
         return true;
     }
 
     @CanIgnoreReturnValue
     private ReplicationRights requireRights(Bucket source) throws IOException, RequestException {
-        ReplicationRights present = ReplicationRights.of(parts.site(), source, destination);
+        ReplicationRights present = ReplicationRights.of(dependencies.site(), source, destination);
         present.requireAny();
         rights = present;
         return present;
@@ -347,7 +353,7 @@ final class ReplicationTurn {
         }
         int size = widen();
         List<ObjectVersion> page =
-                parts.site().objects().versions().list(bucket, "", scan.key(), scan.version(), size).stream()
+                dependencies.site().objects().versions().list(bucket, "", scan.key(), scan.version(), size).stream()
                         .filter(version -> partition.contains(version.key()))
                         .toList();
         for (ObjectVersion version : page) {
@@ -374,7 +380,7 @@ final class ReplicationTurn {
     /** Runs on the transfer's thread. */
     private Runnable send(Link link, String key, VersionId id, boolean isNew, long sinceMillis, Pace pace)
             throws IOException, RequestException {
-        StoredVersions versions = parts.site().objects().versions();
+        StoredVersions versions = dependencies.site().objects().versions();
         ObjectVersion version = versions.find(bucket, key, new VersionSelector.Exact(id));
         List<ReplicaCommand.VersionReceipt> made = new ArrayList<>();
         String cause = "";
@@ -394,7 +400,7 @@ final class ReplicationTurn {
                         present.requireAny();
                         return link.check();
                     });
-            (cause.isEmpty() ? parts.counts().sent : parts.counts().failed).increment();
+            (cause.isEmpty() ? dependencies.counts().sent : dependencies.counts().failed).increment();
         }
         ObjectVersion failed = cause.isEmpty() ? null : versions.find(bucket, key, new VersionSelector.Exact(id));
         if (failed == null) {
@@ -403,7 +409,7 @@ final class ReplicationTurn {
                 progress = progress.with(progress.setAside().minus(key, id.sequence()));
             };
         }
-        parts.site().objects().replicas().note(bucket, List.of(destination.failureOf(failed)), List.of());
+        dependencies.site().objects().replicas().note(bucket, List.of(destination.failureOf(failed)), List.of());
         SetAside.Failure failure = new SetAside.Failure(
                 key,
                 id.sequence(),
@@ -419,7 +425,7 @@ final class ReplicationTurn {
      * version, so that one is copied first if this bucket keeps it.
      */
     private ObjectVersion withBytes(ObjectVersion version) throws RequestException {
-        ObjectService objects = parts.site().objects();
+        ObjectService objects = dependencies.site().objects();
         if (destination.kind() != ReplicationDestination.Kind.WRITE_BACK) {
             if (!version.provenance().absent()) {
                 return version;
@@ -439,14 +445,14 @@ final class ReplicationTurn {
 
     /** The old store of an unversioned bucket must not keep an object that clients have deleted here. */
     private Runnable deleteAt(ForeignLink old, String key) throws IOException, RequestException {
-        if (parts.site().objects().versions().find(bucket, key, VersionSelector.LATEST) == null) {
+        if (dependencies.site().objects().versions().find(bucket, key, VersionSelector.LATEST) == null) {
             old.delete(key);
         }
         return () -> {};
     }
 
     private void save(String failure) throws RefusedException, RequestException {
-        parts.site().objects().replicas().note(bucket, receipts, List.of());
+        dependencies.site().objects().replicas().note(bucket, receipts, List.of());
         receipts.clear();
         boolean recovered = failure.isEmpty() && cursor.failures() > 0;
         long wake = progress.wakeAfterMillis(now());

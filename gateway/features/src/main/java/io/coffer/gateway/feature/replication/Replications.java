@@ -27,16 +27,14 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.error.WorkStop;
 import io.coffer.gateway.core.header.ExpectedRevision;
-import io.coffer.gateway.core.header.Revisions;
-import io.coffer.gateway.core.xml.ReplicationConfiguration;
 import io.coffer.gateway.feature.replication.link.CofferLink;
 import io.coffer.gateway.feature.replication.link.Comparison;
 import io.coffer.gateway.feature.replication.link.DestinationOwners;
 import io.coffer.gateway.feature.replication.link.Link;
 import io.coffer.gateway.feature.replication.link.OwnSite;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
-import io.coffer.gateway.feature.replication.transfer.Lanes;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
+import io.coffer.gateway.feature.replication.transfer.TransferSlots;
 import io.coffer.gateway.store.change.ChangeDispatcher;
 import io.coffer.gateway.store.change.ChangeLogs;
 import io.coffer.gateway.store.change.Subscriptions;
@@ -47,7 +45,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,7 +66,7 @@ public final class Replications implements Measured {
     private final ChangeLogs logs;
     private final Bandwidths bandwidths;
     private final Supplier<RandomGenerator> random;
-    private final Map<String, Lanes> lanes = new ConcurrentHashMap<>();
+    private final Map<String, TransferSlots> slots = new ConcurrentHashMap<>();
 
     /** Divides the bandwidth of a remote among the gateways. */
     @FunctionalInterface
@@ -208,8 +205,8 @@ public final class Replications implements Measured {
                 added.add(destinations.getLast());
             }
         }
-        // Two buckets that choose at the same time may take the same lane, and at least one of them then sees that.
-        Set<Integer> taken = lanesOf(bucket, added);
+        // Two buckets that choose at the same time may take the same id class, and at least one of them then sees that.
+        Set<Integer> taken = idClassesOf(bucket, added);
         requireUnused(bucket, takesUsed ? List.of() : added);
         FormerMirrors mirrors = new FormerMirrors(site);
         for (int i = 0; i < destinations.size(); i++) {
@@ -219,12 +216,12 @@ public final class Replications implements Measured {
         claim(bucket, added);
         // A further round replaces the rules that the first has stored.
         for (ExpectedRevision revision = expected; ; revision = ExpectedRevision.ANY) {
-            int lane = store(bucket, destinations, replaced, revision, taken, check);
+            int idClass = store(bucket, destinations, replaced, revision, taken, check);
             if (check != null) {
                 check.keepAlarms();
             }
-            taken = lanesOf(bucket, added);
-            if (lane == 0 || !taken.contains(lane)) {
+            taken = idClassesOf(bucket, added);
+            if (idClass == 0 || !taken.contains(idClass)) {
                 return;
             }
         }
@@ -329,21 +326,21 @@ public final class Replications implements Measured {
                 RequestError.INVALID_REQUEST, "The destination " + to + " cannot be used: " + Attempts.describe(cause));
     }
 
-    private Set<Integer> lanesOf(Bucket bucket, List<ReplicationDestination> destinations) throws RequestException {
+    private Set<Integer> idClassesOf(Bucket bucket, List<ReplicationDestination> destinations) throws RequestException {
         Set<Integer> taken = new HashSet<>();
         for (ReplicationDestination destination : destinations) {
             try {
                 if (destination.kind() == ReplicationDestination.Kind.COFFER) {
-                    taken.add(Link.to(site, bucket, destination).check().lane());
+                    taken.add(Link.to(site, bucket, destination).check().idClass());
                 }
             } catch (IOException e) {
                 throw unusable(destination.bucket(), e);
             }
         }
-        return taken.size() < Subscription.LANES ? taken : Set.of();
+        return taken.size() < Subscription.ID_CLASSES ? taken : Set.of();
     }
 
-    /** Returns the bucket's lane. */
+    /** Returns the bucket's id class. */
     private int store(
             Bucket bucket,
             List<ReplicationDestination> destinations,
@@ -358,9 +355,9 @@ public final class Replications implements Measured {
             expected.require(ReplicationDocuments.revisionOf(ReplicationRules.of(before), replaced));
             // The rules may have grown during the trials.
             protect(check, bucket, ReplicationRules.of(before), wanted, replaced);
-            int lane = before.stream().mapToInt(Subscription::lane).max().orElse(0);
-            while (lane == 0 || taken.contains(lane)) {
-                lane = 1 + random.get().nextInt(Subscription.LANES);
+            int idClass = before.stream().mapToInt(Subscription::idClass).max().orElse(0);
+            while (idClass == 0 || taken.contains(idClass)) {
+                idClass = 1 + random.get().nextInt(Subscription.ID_CLASSES);
             }
             List<ReplicationDestination> all =
                     new ArrayList<>(ReplicationRules.of(before).destinations());
@@ -368,13 +365,13 @@ public final class Replications implements Measured {
             all.addAll(destinations);
             List<Subscription> subscriptions = new ArrayList<>();
             for (ReplicationDestination one : all) {
-                subscriptions.add(one.subscription(one.kind() == ReplicationDestination.Kind.COFFER ? lane : 0));
+                subscriptions.add(one.subscription(one.kind() == ReplicationDestination.Kind.COFFER ? idClass : 0));
             }
             return Subscriptions.replace(
                     before, one -> one.consumer().startsWith(ReplicationDestination.CONSUMER_PREFIX), subscriptions);
         });
         logs.dispatcher().wake();
-        return site.subscriptions().of(changed).lane();
+        return site.subscriptions().of(changed).idClass();
     }
 
     /** Checks every version that the rules cover at the destination, replicas included, and sends the missing ones. */
@@ -439,10 +436,11 @@ public final class Replications implements Measured {
     }
 
     /** The limits of this gateway's transfers to and from a remote; the name is empty for this cluster. */
-    public Lanes lanes(String remote) {
-        return lanes.computeIfAbsent(
+    public TransferSlots slots(String remote) {
+        return slots.computeIfAbsent(
                 remote,
-                _ -> new Lanes(() -> bandwidths.of(remote, site.remotes().knownBandwidth(remote)), counts.bytes));
+                _ -> new TransferSlots(
+                        () -> bandwidths.of(remote, site.remotes().knownBandwidth(remote)), counts.bytes));
     }
 
     public AutoCloseable start(Scheduler scheduler, NodeId self, WorkAssignment.Source share) {
@@ -451,7 +449,7 @@ public final class Replications implements Measured {
     }
 
     ChangeDispatcher.Consumers consumers(ReplicationTurn.Links links) {
-        ReplicationTurn.Parts parts = new ReplicationTurn.Parts(site, links, this::lanes, counts);
+        ReplicationTurn.Dependencies dependencies = new ReplicationTurn.Dependencies(site, links, this::slots, counts);
         FormerMirrors mirrors = new FormerMirrors(site);
         return new ChangeDispatcher.Consumers() {
             @Override
@@ -466,7 +464,7 @@ public final class Replications implements Measured {
 
             @Override
             public void takeTurn(Turn turn) throws RefusedException, RequestException, InterruptedException {
-                ReplicationTurn.take(parts, turn);
+                ReplicationTurn.take(dependencies, turn);
             }
 
             @Override

@@ -56,10 +56,10 @@ final class GroupPass {
      * @param key as it is now
      * @param below its versions before this one are replaced by its newest
      */
-    GroupPass(KeyRewraps.Parts parts, MasterKey key, int below, GroupId group) {
-        this.metadata = parts.metadata();
-        this.keys = parts.keys();
-        this.random = parts.random();
+    GroupPass(KeyRewraps.Dependencies dependencies, MasterKey key, int below, GroupId group) {
+        this.metadata = dependencies.metadata();
+        this.keys = dependencies.keys();
+        this.random = dependencies.random();
         this.key = key;
         this.below = below;
         this.group = group;
@@ -78,7 +78,7 @@ final class GroupPass {
     /** Goes on by one page, and returns how far it is then. */
     GroupRewrap step(GroupRewrap at, int rows) throws RequestException, RefusedException {
         if (at.pass() == 0) {
-            return at.nextPass(tell(List.of()).moved());
+            return at.nextPass(submit(List.of()).moved());
         }
         SealsPage page = ask(at.table(), NOTHING, at.after(), rows);
         renew(at.table(), page.rows(), null);
@@ -104,7 +104,7 @@ final class GroupPass {
         return page;
     }
 
-    private SealsReply tell(List<SealRenewal> renewals) throws RequestException, RefusedException {
+    private SealsReply submit(List<SealRenewal> renewals) throws RequestException, RefusedException {
         SealsReply reply = metadata.submit(group, new RenewSeals(key.id(), below, renewals));
         renewed += reply.replaced();
         return reply;
@@ -164,7 +164,7 @@ final class GroupPass {
                 }
                 if (++seals == RenewSeals.MAX_RENEWALS) {
                     renewals.add(new SealRenewal(table, row.row(), pairs));
-                    tell(renewals);
+                    submit(renewals);
                     renewals.clear();
                     pairs.clear();
                     seals = 0;
@@ -175,7 +175,7 @@ final class GroupPass {
             }
         }
         if (!renewals.isEmpty()) {
-            tell(renewals);
+            submit(renewals);
         }
     }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.LongAdder;
  * ({@link Rewrapper}). Thread-safe.
  */
 public final class KeyRewraps {
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final RewrapDocument document;
 
     /** Raised when there is something to do. */
@@ -38,7 +38,7 @@ public final class KeyRewraps {
      *
      * @param rowsPerSecond the most metadata rows to scan in a second
      */
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             ClusterMapCache maps,
             KeyStore keys,
@@ -46,11 +46,13 @@ public final class KeyRewraps {
             SecureRandom random,
             int rowsPerSecond) {}
 
-    public KeyRewraps(Parts parts) {
-        this.parts = parts;
-        this.document = new RewrapDocument(parts.metadata());
-        this.scanned = parts.metadata().metrics().counter("coffer.rewrap.rows", "Rows scanned for data keys to rewrap");
-        this.renewed = parts.metadata()
+    public KeyRewraps(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.document = new RewrapDocument(dependencies.metadata());
+        this.scanned =
+                dependencies.metadata().metrics().counter("coffer.rewrap.rows", "Rows scanned for data keys to rewrap");
+        this.renewed = dependencies
+                .metadata()
                 .metrics()
                 .counter("coffer.rewrap.seals", "Data keys rewrapped with a newer key version");
     }
@@ -65,7 +67,7 @@ public final class KeyRewraps {
      * one that is over begins again.
      */
     public KeyRewrap begin(UUID id) throws RequestException, KeyStoreException {
-        MasterKey key = parts.keys().keys().stream()
+        MasterKey key = dependencies.keys().keys().stream()
                 .filter(one -> one.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new KeyStoreException(Reason.NO_SUCH_KEY, "there is no key " + id));
@@ -78,7 +80,7 @@ public final class KeyRewraps {
             throw new KeyStoreException(
                     Reason.INVALID, "the key has one version, and all data has that: rotate it first");
         }
-        KeyRewrap begun = KeyRewrap.begun(id, below, parts.clock().millis());
+        KeyRewrap begun = KeyRewrap.begun(id, below, dependencies.clock().millis());
         List<KeyRewrap> told = new ArrayList<>();
         document.change(rewraps -> {
             told.clear();
@@ -117,6 +119,7 @@ public final class KeyRewraps {
      * @param self the driver's id, by which a restarted process finds its own rewraps
      */
     public Job job(NodeId self) {
-        return Rewrapper.job(parts, document, new Rewrapper.Self(self.value(), asked, scanned, renewed), Ticker.SYSTEM);
+        return Rewrapper.job(
+                dependencies, document, new Rewrapper.Self(self.value(), asked, scanned, renewed), Ticker.SYSTEM);
     }
 }

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 final class Rewrapper implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(Rewrapper.class);
 
-    private final KeyRewraps.Parts parts;
+    private final KeyRewraps.Dependencies dependencies;
     private final RewrapDocument document;
     private final Self self;
     private final Ticker ticker;
@@ -70,18 +70,18 @@ final class Rewrapper implements Step {
         }
     }
 
-    private Rewrapper(KeyRewraps.Parts parts, RewrapDocument document, Self self, Ticker ticker) {
-        this.parts = parts;
+    private Rewrapper(KeyRewraps.Dependencies dependencies, RewrapDocument document, Self self, Ticker ticker) {
+        this.dependencies = dependencies;
         this.document = document;
         this.self = self;
         this.ticker = ticker;
     }
 
     /** The job rests at least as long as it works. */
-    static Job job(KeyRewraps.Parts parts, RewrapDocument document, Self self, Ticker ticker) {
-        Rewrapper rewrapper = new Rewrapper(parts, document, self, ticker);
+    static Job job(KeyRewraps.Dependencies dependencies, RewrapDocument document, Self self, Ticker ticker) {
+        Rewrapper rewrapper = new Rewrapper(dependencies, document, self, ticker);
         return Job.of(JobKind.REWRAP, rewrapper, () -> rewrapper.delay, () -> Limits.LOOK_PERIOD)
-                .limitedTo(parts.rowsPerSecond(), self.scanned::sum)
+                .limitedTo(dependencies.rowsPerSecond(), self.scanned::sum)
                 .resting(1)
                 .wokenBy(self.asked)
                 .watching(Changes.Kind.SETTINGS)
@@ -185,13 +185,13 @@ final class Rewrapper implements Step {
             }
             rewrap = rewrap.with(KeyRewrap.State.RUNNING, "");
             try {
-                MasterKey key = parts.keys().find(rewrap.key());
+                MasterKey key = dependencies.keys().find(rewrap.key());
                 GroupRewrap group = next();
                 if (group == null && !settled) {
                     restLeft = Limits.SETTLING;
                     settled = true;
                 } else if (group == null) {
-                    parts.keys().noteNeeded(rewrap.key(), rewrap.below());
+                    dependencies.keys().noteNeeded(rewrap.key(), rewrap.below());
                     end(KeyRewrap.State.DONE, "");
                 } else {
                     step(key, group);
@@ -234,7 +234,7 @@ final class Rewrapper implements Step {
             }
             List<GroupRewrap> all = new ArrayList<>(rewrap.groups());
             Set<GroupId> known = all.stream().map(GroupRewrap::group).collect(Collectors.toSet());
-            for (GroupId id : parts.maps().refresh().bucketGroups()) {
+            for (GroupId id : dependencies.maps().refresh().bucketGroups()) {
                 if (!known.contains(id)) {
                     all.add(GroupRewrap.none(id));
                 }
@@ -249,8 +249,8 @@ final class Rewrapper implements Step {
 
         private void step(MasterKey key, GroupRewrap at)
                 throws RequestException, RefusedException, KeyStoreException, LostException, InterruptedException {
-            int rows = Math.clamp(parts.rowsPerSecond() / Limits.PAGES_PER_SECOND, 1, Query.MAX_PAGE);
-            GroupPass pass = new GroupPass(parts, key, rewrap.below(), at.group());
+            int rows = Math.clamp(dependencies.rowsPerSecond() / Limits.PAGES_PER_SECOND, 1, Query.MAX_PAGE);
+            GroupPass pass = new GroupPass(dependencies, key, rewrap.below(), at.group());
             GroupRewrap now;
             try {
                 now = pass.step(at, rows);
@@ -291,7 +291,7 @@ final class Rewrapper implements Step {
         private void note() throws RequestException, KeyStoreException, LostException {
             boolean[] lost = new boolean[1];
             KeyRewrap next = (rewrap.groups().size() > Limits.MAX_GROUP_ENTRIES ? rewrap.folded() : rewrap)
-                    .beat(self.id, parts.clock().millis());
+                    .beat(self.id, dependencies.clock().millis());
             document.change(rewraps -> {
                 List<KeyRewrap> all = new ArrayList<>(rewraps);
                 lost[0] = true;

@@ -118,14 +118,14 @@ final class ExtentCheck {
             Member member = volume.members().get(fault.index());
             if (fault.state() == ChunkFault.State.MISSING
                     && fault.diskId().equals(member.disk().toString())) {
-                tell(
+                reportMissing(
                         member,
                         new ChunkAddress(member.disk(), volume.id(), volume.epoch(), slice.extent(), fault.index()));
             }
         }
     }
 
-    private void tell(Member member, ChunkAddress chunk) {
+    private void reportMissing(Member member, ChunkAddress chunk) {
         try {
             disks.ask(member.location(), store -> {
                         store.reportMissing(chunk);

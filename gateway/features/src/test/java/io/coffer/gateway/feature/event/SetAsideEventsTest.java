@@ -76,7 +76,7 @@ class SetAsideEventsTest {
             throw WorkStop.because("the account is suspended");
         }
     };
-    private final BucketEvents events = new BucketEvents(new BucketEvents.Parts(
+    private final BucketEvents events = new BucketEvents(new BucketEvents.Dependencies(
             metadata,
             new ChangeLogs(metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), buckets),
             buckets,
@@ -149,17 +149,17 @@ class SetAsideEventsTest {
     private void takeTurns(int count) throws Exception {
         try (TargetConnections connections = new TargetConnections(events.targets(), loopback, clock);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            DeliveryTurn.Parts parts = new DeliveryTurn.Parts(
+            DeliveryTurn.Dependencies dependencies = new DeliveryTurn.Dependencies(
                     metadata,
                     events.targets(),
                     new EventRights(new Subscriptions(buckets, documents), rights),
                     connections,
                     counts,
-                    new LaneMarks(),
+                    new ShardMarks(),
                     threads);
             for (int i = 0; i < count; i++) {
                 Turn turn = new Turn(metadata, GroupId.ONLY_BUCKETS, bucket().id(), TARGET.consumer(), 1, () -> true);
-                new DeliveryTurn(parts, turn, TARGET).run();
+                new DeliveryTurn(dependencies, turn, TARGET).run();
             }
         }
     }

@@ -102,8 +102,8 @@ class SlowWebhookTest {
     private EventConsumers gateway() {
         EventRights rights = new EventRights(new Subscriptions(buckets, documents), (_, _, _) -> {});
         return new EventConsumers(
-                new DeliveryTurn.Parts(
-                        metadata, targets, rights, connections, new EventCounts(), new LaneMarks(), threads),
+                new DeliveryTurn.Dependencies(
+                        metadata, targets, rights, connections, new EventCounts(), new ShardMarks(), threads),
                 TestShares.standard());
     }
 

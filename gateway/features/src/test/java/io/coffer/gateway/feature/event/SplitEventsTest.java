@@ -78,7 +78,7 @@ class SplitEventsTest {
     private final BucketCache cache = new BucketCache(metadata, clock);
     private final BucketService buckets = new BucketService(metadata, cache);
     private final BucketDocuments documents = new BucketDocuments(metadata, cache);
-    private final BucketEvents events = new BucketEvents(new BucketEvents.Parts(
+    private final BucketEvents events = new BucketEvents(new BucketEvents.Dependencies(
             metadata,
             new ChangeLogs(metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), buckets),
             buckets,
@@ -117,13 +117,13 @@ class SplitEventsTest {
         try (TargetConnections connections = new TargetConnections(events.targets(), loopback, clock);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             new DeliveryTurn(
-                            new DeliveryTurn.Parts(
+                            new DeliveryTurn.Dependencies(
                                     metadata,
                                     events.targets(),
                                     new EventRights(new Subscriptions(buckets, documents), (_, _, _) -> {}),
                                     connections,
                                     new EventCounts(),
-                                    new LaneMarks(),
+                                    new ShardMarks(),
                                     threads),
                             new Turn(metadata, group, bucket().id(), TARGET.consumer(), 1, () -> true),
                             TARGET)

@@ -114,9 +114,10 @@ final class QuotasSim {
             for (int group = 1; group <= 3; group++) {
                 groups.given().group(new MetadataGroup(new GroupId(group), List.of()));
             }
-            TENANTS.forEach(name -> groups.tell(new IdentityCommand.PutTenant(new Tenant(name, "", true, 0), true)));
+            TENANTS.forEach(name -> groups.execute(new IdentityCommand.PutTenant(new Tenant(name, "", true, 0), true)));
             for (AccountId id : ACCOUNTS) {
-                groups.tell(new AccountCommand.CreateAccount(id, id.value(), "a" + id, "", false, TENANTS.getFirst()));
+                groups.execute(
+                        new AccountCommand.CreateAccount(id, id.value(), "a" + id, "", false, TENANTS.getFirst()));
                 tenants.put(id, TENANTS.getFirst());
                 createBucket(id);
             }

@@ -178,7 +178,7 @@ final class SimulatedSite implements AutoCloseable {
                 classes,
                 new Residency(metadata, maps, new Subscriptions(buckets, new BucketDocuments(metadata, cache))),
                 TestShares.standard(),
-                new S3Acts(new Safeguards(new Safeguards.Parts(
+                new S3Acts(new Safeguards(new Safeguards.Dependencies(
                         metadata,
                         new Sealer(new byte[32], new SecureRandom()),
                         AuditLog.NONE,
@@ -239,7 +239,7 @@ final class SimulatedSite implements AutoCloseable {
         return new RemoteBucket(name, name);
     }
 
-    void replicateTo(List<SimulatedSite> others, int lane) throws RequestException {
+    void replicateTo(List<SimulatedSite> others, int idClass) throws RequestException {
         site.subscriptions()
                 .change(
                         bucket(),
@@ -250,7 +250,7 @@ final class SimulatedSite implements AutoCloseable {
                                                 new ReplicationDestination.Generation(clock.millis(), false),
                                                 "",
                                                 List.of(ReplicationRule.ofAll("all", "")))
-                                        .subscription(lane))
+                                        .subscription(idClass))
                                 .toList());
     }
 

@@ -311,7 +311,7 @@ class SplitReplicationTest {
         assertThat(source.versions()).isEmpty();
         assertThat(source.groups().map().bucketGroups())
                 .allMatch(group -> source.groups()
-                                .tell(
+                                .execute(
                                         group,
                                         new ReplicaCommand.ForgetSeen(
                                                 source.bucket().id()))

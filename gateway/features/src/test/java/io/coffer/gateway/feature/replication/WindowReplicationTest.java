@@ -71,7 +71,7 @@ class WindowReplicationTest {
     private void deleteByForce() throws Exception {
         Bucket bucket = source.bucket();
         source.groups()
-                .tell(
+                .execute(
                         GROUP,
                         new ObjectCommand.PurgePartition(
                                 id, bucket.partitions().getFirst().id(), ByteBuffer.allocate(0), 100, 0));
@@ -164,7 +164,7 @@ class WindowReplicationTest {
                         .getFirst()
                         .consumer());
         deleteByForce();
-        ReplicationTurn.take(new ReplicationTurn.Parts(source.site(), null, null, null), turn);
+        ReplicationTurn.take(new ReplicationTurn.Dependencies(source.site(), null, null, null), turn);
 
         rollBack(moment);
 

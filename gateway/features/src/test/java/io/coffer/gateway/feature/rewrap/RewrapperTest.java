@@ -70,9 +70,9 @@ class RewrapperTest {
             "us-east-1",
             clock,
             secure);
-    private final KeyRewraps.Parts parts = new KeyRewraps.Parts(
+    private final KeyRewraps.Dependencies dependencies = new KeyRewraps.Dependencies(
             metadata, new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY), keys, clock, secure, 1_000_000);
-    private final KeyRewraps rewraps = new KeyRewraps(parts);
+    private final KeyRewraps rewraps = new KeyRewraps(dependencies);
     private final AtomicLong nanos = new AtomicLong();
     private final Signal asked = new Signal();
     private final Scheduler scheduler = new Scheduler(System::nanoTime, WallClock.SYSTEM);
@@ -116,7 +116,7 @@ class RewrapperTest {
 
     private Scheduler.Running start() {
         return scheduler.start(Rewrapper.job(
-                parts,
+                dependencies,
                 new RewrapDocument(metadata),
                 new Rewrapper.Self(new UUID(1, 1), asked, new LongAdder(), new LongAdder()),
                 nanos::get));
@@ -170,7 +170,7 @@ class RewrapperTest {
                         groups.bucket("sealed").id(), Duration.ofDays(1).toMillis()));
         bucket.put("grown", seal(CONTEXT), in(CONTEXT));
         bucket.append("grown", seal(CONTEXT), in(CONTEXT));
-        groups.tell(
+        groups.execute(
                 GroupId.ONLY_BUCKETS,
                 new ObjectCommand.PurgePartition(
                         sealed.id(), sealed.partitions().getFirst().id(), ByteBuffer.allocate(0), 100, 0));

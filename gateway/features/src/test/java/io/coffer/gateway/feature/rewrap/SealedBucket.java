@@ -71,7 +71,7 @@ final class SealedBucket {
 
     /** Appends to an object of one run, which makes pieces of a chain of both. */
     void append(String key, Seal seal, Encryption encryption) {
-        tell(new ObjectCommand.AppendObject(
+        execute(new ObjectCommand.AppendObject(
                 partition,
                 key,
                 OWNER,
@@ -89,10 +89,10 @@ final class SealedBucket {
     /** An unfinished upload with a part for each seal. */
     void upload(String key, Encryption encryption, Seal... seals) {
         UploadId upload = UploadId.create(System.currentTimeMillis(), new Random());
-        tell(new UploadCommand.CreateUpload(
+        execute(new UploadCommand.CreateUpload(
                 partition, key, upload, OWNER, OWNER, ObjectAttributes.EMPTY.withEncryption(encryption), null, null));
         for (int i = 0; i < seals.length; i++) {
-            tell(new UploadCommand.PutPart(partition, key, upload, i + 1, TestGroup.ETAG, 1, null, run(seals[i])));
+            execute(new UploadCommand.PutPart(partition, key, upload, i + 1, TestGroup.ETAG, 1, null, run(seals[i])));
         }
     }
 
@@ -127,12 +127,12 @@ final class SealedBucket {
     }
 
     private DeleteReply delete(String key, @Nullable VersionSelector version) {
-        return tell(
+        return execute(
                 new ObjectCommand.DeleteObject(partition, TestGroup.target(key, version), Versioning.ENABLED, OWNER));
     }
 
-    private <R extends Reply> R tell(BucketGroupCommand<R> command) {
-        return metadata.tell(GroupId.ONLY_BUCKETS, command);
+    private <R extends Reply> R execute(BucketGroupCommand<R> command) {
+        return metadata.execute(GroupId.ONLY_BUCKETS, command);
     }
 
     private static Payload.Inline run(Seal seal) {

@@ -188,13 +188,13 @@ final class SearchSeededTest {
         settle();
         buckets.purge(bucket());
         for (Partition partition : bucket().partitions()) {
-            groups.tell(
+            groups.execute(
                     partition.group(),
                     new ObjectCommand.PurgePartition(bucket().id(), partition.id(), ByteBuffer.allocate(0), 1000, 0));
         }
         for (GroupId group : used) {
             work(group);
-            groups.tell(group, new ChangeCommand.TrimChangeLog(bucket().id(), true));
+            groups.execute(group, new ChangeCommand.TrimChangeLog(bucket().id(), true));
             work(group);
             assertThat(rows(group, 0x0f))
                     .as("the progress after the bucket's deletion")
@@ -239,7 +239,7 @@ final class SearchSeededTest {
             rename(key, randomKey());
         } else if (choice < 190) {
             for (GroupId group : used) {
-                groups.tell(group, new UpdateSearchIndex(bucket().id(), 1 + random.nextInt(150)));
+                groups.execute(group, new UpdateSearchIndex(bucket().id(), 1 + random.nextInt(150)));
             }
         } else if (choice < 194) {
             on = random.nextInt(5) > 0;
@@ -354,9 +354,9 @@ final class SearchSeededTest {
     /** A log without room loses the entry of a write at once. */
     private void overflow(String key) throws Exception {
         GroupId group = MetadataService.partitionOf(bucket(), key).group();
-        groups.tell(group, new ChangeCommand.LimitChangeLogs(1));
+        groups.execute(group, new ChangeCommand.LimitChangeLogs(1));
         put(key);
-        groups.tell(group, new ChangeCommand.LimitChangeLogs(1 << 20));
+        groups.execute(group, new ChangeCommand.LimitChangeLogs(1 << 20));
     }
 
     private void add(String key, Optional<Stored> version) {
@@ -373,7 +373,7 @@ final class SearchSeededTest {
         while (groups.ask(group, new ChangeQuery.ListChangeLogs(now, Query.BEGIN)).logs().stream()
                 .flatMap(log -> log.consumers().stream())
                 .anyMatch(consumer -> consumer.cursor().dueMillis(consumer.isBehind()) <= now)) {
-            groups.tell(group, new UpdateSearchIndex(bucket().id(), 100));
+            groups.execute(group, new UpdateSearchIndex(bucket().id(), 100));
         }
     }
 

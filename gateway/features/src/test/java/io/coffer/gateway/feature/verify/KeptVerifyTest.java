@@ -174,7 +174,7 @@ class KeptVerifyTest extends ShelvedObjects {
         keep("k", extent(copies, 10));
         buckets.delete(bucket);
         for (Member member : copies.members()) {
-            group.tell(new NodeCommand.RegisterDisk(
+            group.execute(new NodeCommand.RegisterDisk(
                     new Disk(member.disk(), member.node(), "", Disk.State.FAILED, 1, 1), 0));
             store.refusing.put(member.disk(), ChunkError.DISK_FAILED);
         }

@@ -38,7 +38,7 @@ class LostVolumesTest extends ShelvedObjects {
     private final LostVolumes volumes = verifier.lostVolumes();
 
     private void register(Member member, String path, Disk.State state) {
-        group.tell(new NodeCommand.RegisterDisk(new Disk(member.disk(), member.node(), path, state, 1, 1), 0));
+        group.execute(new NodeCommand.RegisterDisk(new Disk(member.disk(), member.node(), path, state, 1, 1), 0));
     }
 
     private void declareLost(Volume volume, int... slots) {
@@ -90,7 +90,7 @@ class LostVolumesTest extends ShelvedObjects {
         upload("open", extent(copies, 10));
         declareLost(copies, 0, 1);
         Member last = copies.members().get(2);
-        group.tell(new NodeCommand.SetNodeState(last.node(), Node.State.LOST));
+        group.execute(new NodeCommand.SetNodeState(last.node(), Node.State.LOST));
         register(last, "/d", Disk.State.FAILED);
         assertThat(list()).isEmpty();
         assertRefused(copies, true, "VolumeNotLost");
@@ -102,13 +102,13 @@ class LostVolumesTest extends ShelvedObjects {
         assertThat(list()).containsExactly("LOST old", "LOST partly", "LOST open");
         assertThat(volumes.giveUp(copies.id(), false).lost()).isEqualTo(3);
         assertThat(group.map().volumes()).containsOnlyKeys(coded.id());
-        group.tell(new NodeCommand.RemoveNode(last.node()));
+        group.execute(new NodeCommand.RemoveNode(last.node()));
     }
 
     @Test
     void aVolumeThatWasClosedAtItsSizeCanBeGivenUp() throws Exception {
         put("old", extent(copies, 10));
-        group.tell(new VolumeCommand.UpdateVolume(copies.with(Volume.State.CLOSED), copies.epoch()));
+        group.execute(new VolumeCommand.UpdateVolume(copies.with(Volume.State.CLOSED), copies.epoch()));
         declareLost(copies, 0, 1, 2);
         assertThat(list()).containsExactly("LOST old");
         volumes.giveUp(copies.id(), false);
@@ -151,7 +151,7 @@ class LostVolumesTest extends ShelvedObjects {
         put("readable", extent(coded, 10));
         ExtentSlice missed = extent(coded, 10);
         declareLost(coded, 0, 1);
-        group.tell(new VolumeCommand.MarkBehind(List.of(new MissedWrite(coded.id(), 1, 2, 1000))));
+        group.execute(new VolumeCommand.MarkBehind(List.of(new MissedWrite(coded.id(), 1, 2, 1000))));
         put("missed", missed);
         assertThat(list()).containsExactly("READABLE missed", "READABLE readable");
         assertRefused(coded, true, "ObjectsReadable");
@@ -166,7 +166,7 @@ class LostVolumesTest extends ShelvedObjects {
         assertRefused(coded, false, "ObjectsReadable");
         assertThatThrownBy(() -> put("late", extent(coded, 10))).hasStackTraceContaining("takes no new extents");
 
-        group.tell(new VolumeCommand.MarkBehind(List.of(new MissedWrite(coded.id(), 2, 3, 1000))));
+        group.execute(new VolumeCommand.MarkBehind(List.of(new MissedWrite(coded.id(), 2, 3, 1000))));
         assertRefused(coded, true, "ObjectsNotListed");
         list();
         assertThat(volumes.giveUp(coded.id(), true).readable()).isEqualTo(1);

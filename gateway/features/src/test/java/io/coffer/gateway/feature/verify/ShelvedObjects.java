@@ -168,7 +168,7 @@ abstract class ShelvedObjects {
     }
 
     final VersionId put(Bucket into, String key, long size, Payload payload) {
-        return group.tell(
+        return group.execute(
                         GROUP,
                         new ObjectCommand.PutObject(
                                 ref(into),
@@ -185,20 +185,20 @@ abstract class ShelvedObjects {
     }
 
     final void delete(String key, @Nullable VersionSelector version) {
-        group.tell(
+        group.execute(
                 GROUP,
                 new ObjectCommand.DeleteObject(ref(bucket), TestGroup.target(key, version), Versioning.ENABLED, OWNER));
     }
 
     final void upload(String key, ExtentSlice... parts) {
         UploadId upload = UploadId.create(System.currentTimeMillis(), random);
-        group.tell(
+        group.execute(
                 GROUP,
                 new UploadCommand.CreateUpload(
                         ref(bucket), key, upload, OWNER, OWNER, ObjectAttributes.EMPTY, null, null));
         for (int i = 0; i < parts.length; i++) {
             Payload payload = new Payload.Extents(List.of(parts[i]));
-            group.tell(
+            group.execute(
                     GROUP,
                     new UploadCommand.PutPart(
                             ref(bucket), key, upload, i + 1, TestGroup.ETAG, parts[i].length(), null, payload));

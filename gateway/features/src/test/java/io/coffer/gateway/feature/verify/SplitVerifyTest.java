@@ -49,7 +49,7 @@ class SplitVerifyTest extends ShelvedObjects {
     /** The slice names the parent, as that of a write which began before the fork does. */
     private GroupId putInLastPartition(String key, ExtentSlice slice) {
         Partition last = group.bucket("bucket").partitions().getLast();
-        group.tell(
+        group.execute(
                 last.group(),
                 new ObjectCommand.PutObject(
                         MetadataService.ref(bucket, last),
@@ -85,7 +85,7 @@ class SplitVerifyTest extends ShelvedObjects {
     void aLostVolumeIsFencedInAGroupThatForksMeanwhile() throws Exception {
         put("x", extent(copies, 10));
         for (Member member : copies.members()) {
-            group.tell(new NodeCommand.RegisterDisk(
+            group.execute(new NodeCommand.RegisterDisk(
                     new Disk(member.disk(), member.node(), "", Disk.State.FAILED, 1, 1), 0));
             store.refusing.put(member.disk(), ChunkError.DISK_FAILED);
         }

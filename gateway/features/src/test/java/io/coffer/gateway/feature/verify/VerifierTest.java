@@ -239,7 +239,7 @@ class VerifierTest extends ShelvedObjects {
             store.bytes.clear();
             ExtentId successor = standIn.extent().successor(System.currentTimeMillis(), random);
             shelve(coded, new byte[10], 10, successor);
-            group.tell(GROUP, new ReplaceStandIn(standIn.extent(), successor, coded.id()));
+            group.execute(GROUP, new ReplaceStandIn(standIn.extent(), successor, coded.id()));
         });
         assertThat(verify(EVERYTHING)).isEmpty();
         assertThat(count(Count.WHOLE)).isOne();

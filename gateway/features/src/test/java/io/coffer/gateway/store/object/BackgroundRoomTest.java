@@ -88,7 +88,7 @@ final class BackgroundRoomTest extends LockFixture {
 
     private void leave(long free) throws Exception {
         for (Disk disk : group.map().disks().values()) {
-            group.tell(new NodeCommand.ReportDisk(disk.id(), Disk.State.HEALTHY, DISK, free, 0));
+            group.execute(new NodeCommand.ReportDisk(disk.id(), Disk.State.HEALTHY, DISK, free, 0));
         }
         maps.refresh();
     }

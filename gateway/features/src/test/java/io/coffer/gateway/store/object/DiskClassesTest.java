@@ -101,7 +101,7 @@ class DiskClassesTest extends SplitFixture {
     }
 
     private Bucket bucketWith(String name, String large, DiskClass largeClass) throws Exception {
-        group.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
+        group.execute(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
                 name,
                 ProtectionScheme.parse(large),
                 ProtectionScheme.parse("replica-3"),
@@ -196,7 +196,7 @@ class DiskClassesTest extends SplitFixture {
     @Test
     void aRelabelledDiskIsSparedButFailsNoWrite() throws Exception {
         Bucket fast = bucketWith("fast", "replica-3", FLASH);
-        group.tell(new NodeCommand.SetDiskClass(flash.getFirst().id(), DiskClass.DEFAULT));
+        group.execute(new NodeCommand.SetDiskClass(flash.getFirst().id(), DiskClass.DEFAULT));
         maps.refresh();
         assertThat(putSmall()).isEqualTo(COPIES);
         put(fast, "k", SMALL);
@@ -267,7 +267,7 @@ class DiskClassesTest extends SplitFixture {
         assertThat(chunksOnFlash()).isEqualTo(2);
         StorageClass cold = tiers.define("COLD", "replica-3", null, false);
         Step mover = rewrites.moves(() -> _ -> true);
-        group.tell(
+        group.execute(
                 GROUP,
                 new TierCommand.SetClasses(
                         ref(bucket),

@@ -150,7 +150,7 @@ final class LargeCopiesTest extends SplitFixture {
         split(to, "");
         UUID key = keyStore.builtIn(BuiltInKey.STORE).id();
         keyStore.rotate(key);
-        group.tell(group.bucket(to.name()).partitions().getFirst().group(), new RenewSeals(key, 2, List.of()));
+        group.execute(group.bucket(to.name()).partitions().getFirst().group(), new RenewSeals(key, 2, List.of()));
 
         assertThat(copy(from, target)).isInstanceOf(Copied.class);
 

@@ -47,7 +47,7 @@ final class LongReadsTest extends SplitFixture {
     private int pass(int minutes) {
         time.advance(Duration.ofMinutes(minutes));
         ahead = ahead.plusMinutes(minutes);
-        group.tell(GROUP, new ReclaimCommand.ReleaseParts(1000));
+        group.execute(GROUP, new ReclaimCommand.ReleaseParts(1000));
         return group.ask(GROUP, new ReclaimQuery.DueExtents(Long.MAX_VALUE, 1000))
                 .extents()
                 .size();

@@ -136,7 +136,7 @@ final class SharingTest extends SplitFixture {
         ObjectVersion log = version("log");
         Upload upload = begin("log");
         Payload shared = new Payload.Shared(ref(bucket), "log", log.version(), 0, log.size());
-        group.tell(
+        group.execute(
                 GROUP,
                 new UploadCommand.PutPart(
                         ref(bucket), "log", upload.id(), 1, "1".repeat(32), log.size(), null, shared));

@@ -257,15 +257,16 @@ final class SplitRequestsTest extends SplitFixture {
         Bucket seen = group.bucket(bucket.name());
         Partition lower = seen.partitions().getFirst();
         Partition upper = seen.partitions().getLast();
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
-        group.tell(lower.group(), new PartitionCommand.ClosePartition(bucket.id(), lower.id(), seen.deletionFence()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(
+                lower.group(), new PartitionCommand.ClosePartition(bucket.id(), lower.id(), seen.deletionFence()));
         group.given().object(seen, "z", 1);
 
         // A second deletion finds the object and gives up. A third begins, and the upper partition is emptied.
         assertThat(outcome(() -> deleted(seen))).isEqualTo(RequestError.BUCKET_NOT_EMPTY);
         write(bucket, "a", 1, plain);
         deleteAll(bucket, "z");
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
 
         assertThatThrownBy(() -> metadata.submit(
                         upper.group(),
@@ -283,11 +284,12 @@ final class SplitRequestsTest extends SplitFixture {
         Bucket bucket = unversioned();
         split(bucket, "g");
         Bucket fenced =
-                group.tell(new BucketCommand.FenceDeletions(bucket.id())).bucket();
+                group.execute(new BucketCommand.FenceDeletions(bucket.id())).bucket();
         Partition lower = fenced.partitions().getFirst();
-        group.tell(lower.group(), new PartitionCommand.ClosePartition(bucket.id(), lower.id(), fenced.deletionFence()));
+        group.execute(
+                lower.group(), new PartitionCommand.ClosePartition(bucket.id(), lower.id(), fenced.deletionFence()));
 
-        group.tell(
+        group.execute(
                 lower.group(),
                 new PartitionCommand.ReopenPartition(bucket.id(), lower.id(), 0, fenced.deletionFence()));
 
@@ -343,7 +345,7 @@ final class SplitRequestsTest extends SplitFixture {
     @Test
     void entriesOfAnAdoptedStoreAreNotedAndFoundInTheirOwnPartitions() throws Exception {
         Bucket bucket = unversioned();
-        group.tell(
+        group.execute(
                 GROUP,
                 new ChangeCommand.SetSubscriptions(
                         bucket.id(),

@@ -71,7 +71,7 @@ class TierLossesTest extends RewriteFixture {
 
     private byte[] queue(String key, int length) throws Exception {
         byte[] bytes = put(bucket, key, length);
-        group.tell(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(head(key), cold))));
+        group.execute(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(head(key), cold))));
         return bytes;
     }
 

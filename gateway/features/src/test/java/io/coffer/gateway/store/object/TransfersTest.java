@@ -401,7 +401,7 @@ final class TransfersTest extends SplitFixture {
         String before = describe(bucket, "a");
         UUID key = keyStore.builtIn(BuiltInKey.STORE).id();
         keyStore.rotate(key);
-        group.tell(group.bucket(bucket.name()).partitions().getLast().group(), new RenewSeals(key, 2, List.of()));
+        group.execute(group.bucket(bucket.name()).partitions().getLast().group(), new RenewSeals(key, 2, List.of()));
 
         rename(renaming(bucket, "a", "z"));
         assertThat(describe(bucket, "z")).isEqualTo(before);

@@ -4,7 +4,7 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.factor.Device;
 import io.coffer.gateway.access.factor.Devices;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.access.factor.VirtualDevices;
 import io.coffer.gateway.access.identity.SecondFactors;
 import io.coffer.gateway.access.identity.SecondFactors.Owner;
@@ -100,7 +100,7 @@ final class MfaActions {
             throw call.parameters().invalid("Tags", "Member is not supported");
         }
         call.authorise(serial);
-        Seed seed = factors(call).devices().seed(factors(call).virtual().create(call.account(), serial));
+        TotpSecret seed = factors(call).devices().seed(factors(call).virtual().create(call.account(), serial));
         return IamXml.result(
                 "VirtualMFADevice",
                 xml -> xml.element("SerialNumber", serial)

@@ -82,13 +82,13 @@ public final class MinioAdmin implements ExchangeHandler {
     /** {@code mc} uses the first and newer libraries the second. They have the same calls. */
     private static final List<String> VERSIONS = List.of("v3", "v4");
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Authenticator withoutRegion;
     private final Authenticator withRegion;
     private final Map<String, MinioRoute> routes = new HashMap<>();
 
     /** @param auth the settings of S3, of which the allowed skew of clocks holds here too */
-    public record Parts(
+    public record Dependencies(
             RequestIds ids,
             AuthSettings auth,
             Identities identities,
@@ -100,13 +100,13 @@ public final class MinioAdmin implements ExchangeHandler {
             InstantSource clock,
             SecureRandom secrets) {}
 
-    public MinioAdmin(Parts parts) {
-        this.parts = parts;
-        AuthSettings auth = parts.auth().ofAdmin(List.of(SERVICE));
+    public MinioAdmin(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        AuthSettings auth = dependencies.auth().ofAdmin(List.of(SERVICE));
         this.withoutRegion = new Authenticator(
-                auth.withRegions(List.of("")), parts.identities().credentials());
-        this.withRegion = new Authenticator(auth, parts.identities().credentials());
-        for (MinioRoute route : Routes.all(parts)) {
+                auth.withRegions(List.of("")), dependencies.identities().credentials());
+        this.withRegion = new Authenticator(auth, dependencies.identities().credentials());
+        for (MinioRoute route : Routes.all(dependencies)) {
             VERSIONS.forEach(
                     version -> routes.put(route.method() + ' ' + PREFIX + version + '/' + route.path(), route));
         }
@@ -120,8 +120,8 @@ public final class MinioAdmin implements ExchangeHandler {
         try {
             if (Authenticator.serviceInHeader(request).equals(SERVICE)) {
                 Authentication sender =
-                        withRegion.authenticate(request, parts.clock().millis());
-                parts.metadata().bucket(request.bucket(), request.tenant(sender.identity()));
+                        withRegion.authenticate(request, dependencies.clock().millis());
+                dependencies.metadata().bucket(request.bucket(), request.tenant(sender.identity()));
             }
             return false;
         } catch (RequestException e) {
@@ -131,9 +131,9 @@ public final class MinioAdmin implements ExchangeHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        String id = parts.ids().nextId();
+        String id = dependencies.ids().nextId();
         try (Work.Scope scope = new Work(id).enter();
-                Ticket ticket = parts.identities().shares().ticket(exchange.transfer())) {
+                Ticket ticket = dependencies.identities().shares().ticket(exchange.transfer())) {
             Answer answer = answer(exchange, id, ticket);
             ticket.endTurn();
             send(exchange, answer, id);
@@ -145,7 +145,7 @@ public final class MinioAdmin implements ExchangeHandler {
         AuditEvent.Builder event = AuditEvent.begin(
                         AuditEvent.Api.MINIO,
                         id,
-                        parts.clock().millis(),
+                        dependencies.clock().millis(),
                         exchange.peer().address())
                 .operation(exchange.head().method())
                 .target(head.path());
@@ -161,7 +161,7 @@ public final class MinioAdmin implements ExchangeHandler {
             }
             Answer answer = run(route, exchange, id, event.operation(route.name()), ticket);
             if (route.changes()) {
-                parts.audit().record(event.succeeded(answer.status()));
+                dependencies.audit().record(event.succeeded(answer.status()));
             }
             return answer;
         } catch (MinioException e) {
@@ -176,7 +176,7 @@ public final class MinioAdmin implements ExchangeHandler {
             LOG.error("a call of MinIO's admin protocol failed", e);
             refusal = new MinioException(500, "InternalError", "We encountered an internal error. Please try again.");
         }
-        parts.audit().record(event.refused(refusal.status(), refusal.code(), refusal.why()));
+        dependencies.audit().record(event.refused(refusal.status(), refusal.code(), refusal.why()));
         return Answer.json(
                 refusal.status(),
                 Answer.object()
@@ -191,17 +191,17 @@ public final class MinioAdmin implements ExchangeHandler {
     private Answer run(MinioRoute route, Exchange exchange, String id, AuditEvent.Builder event, Ticket ticket)
             throws MinioException, RequestException, RefusedException, IOException {
         RequestHead head = exchange.head();
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         Request unsigned = Request.parse(head.method(), head.target(), head.headers(), null);
         Authenticator authenticator = MinioRequests.lacksRegion(unsigned) ? withoutRegion : withRegion;
         Authentication authentication = authenticator.authenticate(unsigned, now);
         Request request = unsigned.authenticated(id, authentication, exchange.peer(), now);
         event.by(request.identity());
-        Caller caller = parts.identities().caller(request, "minio");
+        Caller caller = dependencies.identities().caller(request, "minio");
         if (route.changes()) {
-            parts.identities().safeguards().requireSecondFactor(caller.identity());
+            dependencies.identities().safeguards().requireSecondFactor(caller.identity());
         }
-        FairShares shares = parts.identities().shares();
+        FairShares shares = dependencies.identities().shares();
         ticket.sentBy(caller.identity());
         CallBody body = new CallBody(
                 ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()),
@@ -209,15 +209,16 @@ public final class MinioAdmin implements ExchangeHandler {
                 ticket,
                 authenticator.secretOf(request),
                 new Derivations(shares.bodyKeys(), Party.of(caller.account())),
-                parts.secrets());
+                dependencies.secrets());
         ticket.awaitTurn(caller.identity());
-        ActCheck check = parts.identities()
+        ActCheck check = dependencies
+                .identities()
                 .safeguards()
                 .begin(new GuardedCall(
                         AuditEvent.Api.MINIO, route.name(), request, () -> arguments(request, body, event)));
         Answer answer;
         try {
-            answer = route.work().run(new Call(request, caller.in(check), parts.identities(), body, event));
+            answer = route.work().run(new Call(request, caller.in(check), dependencies.identities(), body, event));
         } catch (MinioException | RequestException | RefusedException e) {
             // These calls take several steps, so any failure may have left a change behind.
             check.failed(500);

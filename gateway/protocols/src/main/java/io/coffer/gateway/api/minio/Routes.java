@@ -6,11 +6,11 @@ import java.util.List;
 final class Routes {
     private Routes() {}
 
-    static List<MinioRoute> all(MinioAdmin.Parts parts) {
-        QuotaCalls quotas = new QuotaCalls(parts.metadata(), parts.quotas(), parts.resources());
-        UsageCalls usage = new UsageCalls(parts.info(), quotas, parts.resources());
+    static List<MinioRoute> all(MinioAdmin.Dependencies dependencies) {
+        QuotaCalls quotas = new QuotaCalls(dependencies.metadata(), dependencies.quotas(), dependencies.resources());
+        UsageCalls usage = new UsageCalls(dependencies.info(), quotas, dependencies.resources());
         return List.of(
-                new MinioRoute("GET", "info", "ServerInfo", parts.info()::answer),
+                new MinioRoute("GET", "info", "ServerInfo", dependencies.info()::answer),
                 new MinioRoute("GET", "datausageinfo", "DataUsageInfo", usage::dataUsage),
                 new MinioRoute("GET", "accountinfo", "AccountInfo", usage::accountInfo),
                 new MinioRoute("GET", "get-bucket-quota", "GetBucketQuota", quotas::get),

@@ -149,7 +149,7 @@ final class Draft {
         byte[] bytes = new byte[length];
         long within = offset - grid.start(part);
         UploadId id = UploadId.parse(Objects.requireNonNull(uploadId));
-        ObjectService objects = login.parts().objects();
+        ObjectService objects = login.dependencies().objects();
         String etag = Objects.requireNonNull(sent.get(part)).etag();
         // The permission to replace the part is enough only for the bytes that this session has sent. An UploadPartCopy
         // may have put
@@ -168,7 +168,7 @@ final class Draft {
                     part + 1,
                     within,
                     ByteBuffer.wrap(bytes),
-                    login.parts().encryption().ofOwnRead(bucket, upload.attributes()));
+                    login.dependencies().encryption().ofOwnRead(bucket, upload.attributes()));
             requireOwnPart(before.equals(objects.lookup()
                     .uploadedParts(bucket, path.key(), id, part, 1)
                     .parts()));

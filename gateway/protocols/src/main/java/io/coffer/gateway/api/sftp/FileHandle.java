@@ -74,7 +74,7 @@ final class FileHandle implements Handle {
 
     @Override
     public FileEntry describe() {
-        return file.tell();
+        return file.describeToClient();
     }
 
     @Override

@@ -72,7 +72,7 @@ final class FileTimes {
      * @param etag in quotes, that of the only content that may get the time; null for any
      */
     static void set(Login login, SftpPath path, @Nullable String etag, Instant time) throws FileException {
-        ObjectService objects = login.parts().objects();
+        ObjectService objects = login.dependencies().objects();
         S3Client s3 = login.clients().apply(new Variation("", "CopyObject", (request, _) -> {
             Bucket bucket = Objects.requireNonNull(request.authorizedBucket());
             for (int attempt = 0; attempt < SystemGroupCalls.MAX_ATTEMPTS; attempt++) {

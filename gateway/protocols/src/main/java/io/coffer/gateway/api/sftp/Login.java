@@ -10,9 +10,10 @@ import software.amazon.awssdk.services.s3.S3Client;
  * @param clients makes an S3 client in its name, whose requests have a variation
  * @param name the name with which the client has logged in, and with which it would come back
  */
-record Login(SftpServer.Parts parts, Function<Variation, S3Client> clients, String name, FolderProbe probe) {
-    Login(SftpServer.Parts parts, Function<Variation, S3Client> clients, String name) {
-        this(parts, clients, name, new FolderProbe());
+record Login(
+        SftpServer.Dependencies dependencies, Function<Variation, S3Client> clients, String name, FolderProbe probe) {
+    Login(SftpServer.Dependencies dependencies, Function<Variation, S3Client> clients, String name) {
+        this(dependencies, clients, name, new FolderProbe());
     }
 
     /** An S3 client whose requests are authorised, limited and logged as usual, and then run the step. */

@@ -131,7 +131,7 @@ final class OpenFile {
     }
 
     /** Describes the file to the client. */
-    FileEntry tell() {
+    FileEntry describeToClient() {
         sizeWasTold = true;
         return describe();
     }
@@ -218,7 +218,7 @@ final class OpenFile {
     }
 
     private void touch() {
-        time = login.parts().clock().instant().truncatedTo(ChronoUnit.SECONDS);
+        time = login.dependencies().clock().instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
     void write(long requested, byte[] bytes, boolean append) throws FileException {
@@ -267,7 +267,7 @@ final class OpenFile {
         if (wanted > (draft == null ? MAX_BYTES : draft.maxBytes())) {
             throw new FileException(Reason.TOO_LARGE, "The file is too large for SFTP.");
         }
-        Instant now = login.parts().clock().instant();
+        Instant now = login.dependencies().clock().instant();
         if (Duration.between(checked, now).abs().compareTo(CHECK_LIFETIME) >= 0) {
             room.forget();
             checked = now;

@@ -91,7 +91,7 @@ final class SftpChannel implements Command {
         Identity identity = sender.proof().check();
         SessionMemory memory = new SessionMemory(pools, Party.of(identity));
         try (RequestPlaces.Place _ = places.take(identity, null);
-                SftpFiles files = new SftpFiles(login.parts().bridge().client(sender), login, memory)) {
+                SftpFiles files = new SftpFiles(login.dependencies().bridge().client(sender), login, memory)) {
             SftpProtocol protocol = new SftpProtocol(files);
             DataInputStream packets = new DataInputStream(in);
             while (true) {

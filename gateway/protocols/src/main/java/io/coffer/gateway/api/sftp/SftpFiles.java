@@ -33,12 +33,12 @@ final class SftpFiles implements AutoCloseable {
     FileEntry describe(SftpPath path) throws FileException {
         OpenFile changed = handles.changedAt(path);
         if (changed != null) {
-            return changed.tell();
+            return changed.describeToClient();
         }
         FileEntry stored = path.bucket().isEmpty()
                 ? FileEntry.ofFolder("")
                 : Target.find(login, path).shown();
-        handles.openAt(path).filter(file -> file.holds(stored)).forEach(OpenFile::tell);
+        handles.openAt(path).filter(file -> file.holds(stored)).forEach(OpenFile::describeToClient);
         return stored;
     }
 

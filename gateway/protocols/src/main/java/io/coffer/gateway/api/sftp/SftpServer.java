@@ -53,7 +53,7 @@ public final class SftpServer implements AutoCloseable, Measured {
     private final MetricSet metrics = new MetricSet();
 
     /** The dependencies of the server. */
-    public record Parts(
+    public record Dependencies(
             S3Bridge bridge,
             SftpLogins logins,
             ObjectService objects,
@@ -65,8 +65,9 @@ public final class SftpServer implements AutoCloseable, Measured {
             InstantSource clock) {}
 
     /** Opens the port. Each connection keeps the host keys with which it began. */
-    public SftpServer(InetSocketAddress address, Supplier<List<KeyPair>> hostKeys, Parts parts) throws IOException {
-        SshConnections connections = new SshConnections(parts, (int) MemoryBudget.PROCESS.buffers(PLACES));
+    public SftpServer(InetSocketAddress address, Supplier<List<KeyPair>> hostKeys, Dependencies dependencies)
+            throws IOException {
+        SshConnections connections = new SshConnections(dependencies, (int) MemoryBudget.PROCESS.buffers(PLACES));
         SessionMemory.Pools memory = SessionMemory.Pools.of(Runtime.getRuntime().maxMemory());
         metrics.include(connections);
         metrics.include(memory);
@@ -93,8 +94,8 @@ public final class SftpServer implements AutoCloseable, Measured {
             public Command createSubsystem(ChannelSession channel) throws IOException {
                 S3Bridge.Sender sender = connections.senderOf(channel.getSession());
                 Login login = new Login(
-                        parts,
-                        variation -> parts.bridge().client(sender, variation),
+                        dependencies,
+                        variation -> dependencies.bridge().client(sender, variation),
                         channel.getSession().getUsername());
                 return new SftpChannel(SshMemory.openInput(channel), login, sender, connections.places(), memory);
             }

@@ -32,7 +32,7 @@ record Space(long used, long files, long free) {
             Bucket listed = Objects.requireNonNull(request.authorizedBucket());
             boolean ofOwner = request.identity() instanceof Identity.Signed sender
                     && sender.accountId().equals(listed.owner());
-            found.set(measure(login.parts(), listed, ofOwner));
+            found.set(measure(login.dependencies(), listed, ofOwner));
             return response;
         });
         try {
@@ -48,10 +48,11 @@ record Space(long used, long files, long free) {
     }
 
     /** The room of the owner's account and tenant would tell another account about their other buckets. */
-    private static Space measure(SftpServer.Parts parts, Bucket bucket, boolean ofOwner) throws RequestException {
-        List<UsageReply> usage = parts.buckets().usage(bucket);
+    private static Space measure(SftpServer.Dependencies dependencies, Bucket bucket, boolean ofOwner)
+            throws RequestException {
+        List<UsageReply> usage = dependencies.buckets().usage(bucket);
         long free = UNLIMITED.free;
-        for (QuotaUse quota : parts.allowances().uses(bucket)) {
+        for (QuotaUse quota : dependencies.allowances().uses(bucket)) {
             if (ofOwner || quota.quota().holder() instanceof QuotaHolder.OfBucket) {
                 free = Math.clamp(quota.left().bytes(), 0, free);
             }

@@ -35,7 +35,7 @@ final class SshConnections implements SessionListener, Measured {
     private static final int MAX_STRANGERS_OF_ADDRESS = 64;
     private static final AttributeKey<Connection> CONNECTION = new AttributeKey<>();
 
-    private final SftpServer.Parts parts;
+    private final SftpServer.Dependencies dependencies;
     private final MetricSet metrics = new MetricSet();
     private final LongAdder accepted =
             metrics.labelled("result", "accepted").counter("coffer.sftp.logins", "Logins to SFTP");
@@ -72,8 +72,8 @@ final class SshConnections implements SessionListener, Measured {
         S3Bridge.Proof run() throws RequestException;
     }
 
-    SshConnections(SftpServer.Parts parts, int places) {
-        this.parts = parts;
+    SshConnections(SftpServer.Dependencies dependencies, int places) {
+        this.dependencies = dependencies;
         this.places = new RequestPlaces(places, _ -> "");
         metrics.gauge("coffer.sftp.connections", "Open connections of SFTP clients", open::get);
     }
@@ -103,7 +103,8 @@ final class SshConnections implements SessionListener, Measured {
         Connection connection = session.getAttribute(CONNECTION);
         AuditEvent.Builder event = event(connection, name).detail("method", "password");
         InetAddress client = connection.peer.address().getAddress();
-        AuditEvent refusal = attempt(connection, event, () -> parts.logins().withPassword(client, name, password));
+        AuditEvent refusal =
+                attempt(connection, event, () -> dependencies.logins().withPassword(client, name, password));
         if (refusal != null) {
             connection.refusedKey = null;
             recordRefusal(refusal);
@@ -116,13 +117,14 @@ final class SshConnections implements SessionListener, Measured {
         String key = SshKeys.textOf(offered);
         AuditEvent.Builder event =
                 event(connection, name).detail("method", "ssh-key").detail("fingerprint", SshKeys.fingerprint(key));
-        AuditEvent refusal = attempt(connection, event, () -> parts.logins().withKey(name, key));
+        AuditEvent refusal =
+                attempt(connection, event, () -> dependencies.logins().withKey(name, key));
         connection.refusedKey = refusal;
         return refusal == null;
     }
 
     private AuditEvent.Builder event(Connection connection, String name) {
-        RequestIds.Ids ids = parts.ids().next();
+        RequestIds.Ids ids = dependencies.ids().next();
         return AuditEvent.begin(AuditEvent.Api.SFTP, ids.requestId(), ids.nowMillis(), connection.peer.address())
                 .operation("Login")
                 .login()
@@ -132,7 +134,7 @@ final class SshConnections implements SessionListener, Measured {
     /** Returns the refusal, or null if the proof is good. */
     private @Nullable AuditEvent attempt(Connection connection, AuditEvent.Builder event, Check check) {
         connection.attempt = null;
-        try (Turns.Turn _ = parts.logins().identities().shares().logins().enter(connection.address)) {
+        try (Turns.Turn _ = dependencies.logins().identities().shares().logins().enter(connection.address)) {
             S3Bridge.Proof proof = check.run();
             connection.attempt = new Attempt(proof, proof.check(), event);
             return null;
@@ -153,7 +155,7 @@ final class SshConnections implements SessionListener, Measured {
         try {
             swap(connection, places.take(attempt.identity(), null));
             accepted.increment();
-            parts.audit().record(attempt.event().succeeded(200));
+            dependencies.audit().record(attempt.event().succeeded(200));
         } catch (RequestException e) {
             recordRefusal(attempt.event().refused(e));
             session.close(true);
@@ -195,7 +197,7 @@ final class SshConnections implements SessionListener, Measured {
 
     private void recordRefusal(AuditEvent refusal) {
         refused.increment();
-        parts.audit().record(refusal);
+        dependencies.audit().record(refusal);
     }
 
     @Override

@@ -80,7 +80,7 @@ final class Target {
             return response;
         });
         Folders folders = new Folders(login.clients().apply(noting), path.bucket());
-        boolean mayBeFolder = login.probe().mayBeFolder(login.parts().objects().list(), path);
+        boolean mayBeFolder = login.probe().mayBeFolder(login.dependencies().objects().list(), path);
         FileEntry stored = (readable
                         ? folders.find(path.key(), mayBeFolder)
                         : folders.findName(path.key(), mayBeFolder))
@@ -90,7 +90,7 @@ final class Target {
                 login, stored == null || file == null ? stored : stored.at(FileTimes.of(file.version())), file, false);
         if (file != null) {
             try {
-                target.begun.addAll(login.parts().objects().replacements().of(file.bucket(), path.key()));
+                target.begun.addAll(login.dependencies().objects().replacements().of(file.bucket(), path.key()));
             } catch (RequestException e) {
                 throw failed(e);
             }
@@ -140,7 +140,7 @@ final class Target {
         Bucket bucket = found.bucket();
         Replacements.Begun added;
         try {
-            added = login.parts()
+            added = login.dependencies()
                     .objects()
                     .replacements()
                     .begin(bucket, found.version(), kind, login.name(), found.account());
@@ -167,7 +167,7 @@ final class Target {
         if (found != null) {
             try {
                 for (Replacements.Begun one : records) {
-                    login.parts()
+                    login.dependencies()
                             .objects()
                             .replacements()
                             .end(found.bucket(), found.version().key(), one);

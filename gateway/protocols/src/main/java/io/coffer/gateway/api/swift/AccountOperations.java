@@ -39,9 +39,9 @@ final class AccountOperations {
 
     private record Container(Bucket bucket, Usage usage) {}
 
-    AccountOperations(SwiftParts parts, StoredMetadata stored) {
-        this.buckets = parts.bucketService();
-        this.access = parts.access();
+    AccountOperations(SwiftDependencies dependencies, StoredMetadata stored) {
+        this.buckets = dependencies.bucketService();
+        this.access = dependencies.access();
         this.stored = stored;
     }
 
@@ -142,9 +142,9 @@ final class AccountOperations {
             if (!verdict.isAllowed()) {
                 throw new RequestException(RequestError.ACCESS_DENIED).because(verdict.why());
             }
-            call.parts.identities().safeguards().requireSecondFactor(sender);
-            stored.change(account, before -> before.with(changes, sender, call.parts.sealer()));
-            call.parts
+            call.dependencies.identities().safeguards().requireSecondFactor(sender);
+            stored.change(account, before -> before.with(changes, sender, call.dependencies.sealer()));
+            call.dependencies
                     .audit()
                     .record(AuditEvent.begin(
                                     AuditEvent.Api.SWIFT,

@@ -32,7 +32,7 @@ final class Call implements AutoCloseable {
     /** Headers of the pipeline's answers that this class sets by itself. */
     private static final Set<String> OWN = Set.of("x-trans-id", "x-openstack-request-id", "content-length");
 
-    final SwiftParts parts;
+    final SwiftDependencies dependencies;
     final Exchange exchange;
     final long nowMillis;
     final AuditEvent.Builder event;
@@ -45,11 +45,11 @@ final class Call implements AutoCloseable {
     private DocumentMemory.@Nullable Share memory;
     private int status;
 
-    Call(SwiftParts parts, Exchange exchange) {
-        this.parts = parts;
+    Call(SwiftDependencies dependencies, Exchange exchange) {
+        this.dependencies = dependencies;
         this.exchange = exchange;
-        this.nowMillis = parts.clock().millis();
-        this.id = parts.ids().nextId();
+        this.nowMillis = dependencies.clock().millis();
+        this.id = dependencies.ids().nextId();
         this.event = AuditEvent.begin(
                         AuditEvent.Api.SWIFT, id, nowMillis, exchange.peer().address())
                 .operation(exchange.head().method())
@@ -107,14 +107,14 @@ final class Call implements AutoCloseable {
     /** Counts memory that the request holds until it ends. SlowDown if there is none. */
     void hold(int bytes) throws RequestException {
         if (memory == null) {
-            memory = parts.identities().shares().documents().share(Party.of(client.identity()));
+            memory = dependencies.identities().shares().documents().share(Party.of(client.identity()));
         }
         memory.take(bytes);
     }
 
     /** Reads a body that is a document. */
     byte[] document(int maxBytes) throws RequestException, IOException {
-        try (Ticket ticket = parts.identities().shares().ticket(exchange.transfer())) {
+        try (Ticket ticket = dependencies.identities().shares().ticket(exchange.transfer())) {
             ticket.expectBody(client.identity());
             return ShortBodies.read(exchange.body()::read, maxBytes, this::hold)
                     .orElseThrow(() -> new RequestException(

@@ -50,7 +50,7 @@ final class ContainerAcls {
     /** No account has this id. */
     private static final String NO_ACCOUNT = "000000000000";
 
-    private final SwiftParts parts;
+    private final SwiftDependencies dependencies;
 
     /** The two lists of a container. */
     enum Kind {
@@ -80,8 +80,8 @@ final class ContainerAcls {
         }
     }
 
-    ContainerAcls(SwiftParts parts) {
-        this.parts = parts;
+    ContainerAcls(SwiftDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     /** The lists that a request replaces. */
@@ -121,9 +121,10 @@ final class ContainerAcls {
 
     /** Shows the lists to a sender who may read the policy. */
     void write(Request request, Bucket bucket, Headers.Builder headers) throws RequestException {
-        BucketPolicy policy = parts.facts().policy(bucket);
+        BucketPolicy policy = dependencies.facts().policy(bucket);
         if (policy == null
-                || parts.access()
+                || dependencies
+                                .access()
                                 .ask(new AccessQuestion(
                                         request, Set.of("s3:GetBucketPolicy"), request.target(), bucket, null))
                         == null) {
@@ -154,7 +155,7 @@ final class ContainerAcls {
         requireMayRead(call, bucket);
         for (int attempt = 0; attempt < SystemGroupCalls.MAX_ATTEMPTS; attempt++) {
             try {
-                rewrite(call, owner, bucket, lists, parts.bucketService().stored(bucket, DocumentKind.POLICY));
+                rewrite(call, owner, bucket, lists, dependencies.bucketService().stored(bucket, DocumentKind.POLICY));
                 return;
             } catch (RefusedException e) {
                 throw Refusals.toS3(e);
@@ -255,12 +256,13 @@ final class ContainerAcls {
         if (names[1].equals(ANY)) {
             return Map.entry(ACCOUNT_KEY, account.id().value());
         }
-        if (parts.cloud().isProject(account.name())) {
+        if (dependencies.cloud().isProject(account.name())) {
             // The user need not have made a request yet.
             return Map.entry(
                     "aws:PrincipalArn", "arn:aws:iam::" + account.id().value() + ":user/federated/" + names[1]);
         }
-        return parts.identities()
+        return dependencies
+                .identities()
                 .entities()
                 .find(User.class, account.id(), names[1])
                 .map(user -> Map.entry("aws:userid", user.id()))
@@ -269,14 +271,15 @@ final class ContainerAcls {
 
     /** A name counts only within the owner's tenant, and never for a project, whose users would mean the name of another project by it. */
     private Optional<Account> account(Account owner, String name) throws RequestException {
-        if (parts.cloud().isProject(name)) {
-            return parts.cloud().accountOf(name, Party.of(owner));
+        if (dependencies.cloud().isProject(name)) {
+            return dependencies.cloud().accountOf(name, Party.of(owner));
         }
-        return parts.identities()
+        return dependencies
+                .identities()
                 .tenants()
                 .findAccount(name)
                 .filter(found -> found.id().value().equals(name)
                         || (found.tenant().equals(owner.tenant())
-                                && !parts.cloud().isProject(owner.name())));
+                                && !dependencies.cloud().isProject(owner.name())));
     }
 }

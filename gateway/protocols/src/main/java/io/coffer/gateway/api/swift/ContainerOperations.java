@@ -31,16 +31,16 @@ final class ContainerOperations {
 
     private static final int PAGE = 1000;
 
-    private final SwiftParts parts;
+    private final SwiftDependencies dependencies;
     private final ContainerNames names;
     private final StoredMetadata stored;
     private final ContainerAcls acls;
 
-    ContainerOperations(SwiftParts parts, ContainerNames names, StoredMetadata stored) {
-        this.parts = parts;
+    ContainerOperations(SwiftDependencies dependencies, ContainerNames names, StoredMetadata stored) {
+        this.dependencies = dependencies;
         this.names = names;
         this.stored = stored;
-        this.acls = new ContainerAcls(parts);
+        this.acls = new ContainerAcls(dependencies);
     }
 
     void read(Call call, Account account, Address address) throws RequestException {
@@ -64,7 +64,7 @@ final class ContainerOperations {
                     .add("X-Storage-Policy", POLICY)
                     .add("X-Coffer-Bucket", bucket.name());
             if (mayListAll(request, bucket)) {
-                Usage usage = Usage.of(bucket, parts.bucketService());
+                Usage usage = Usage.of(bucket, dependencies.bucketService());
                 headers.add("X-Container-Object-Count", Long.toString(usage.objects()))
                         .add("X-Container-Bytes-Used", Long.toString(usage.bytes()));
                 stored.of(bucket).write("X-Container-Meta-", call, account, headers);
@@ -83,7 +83,7 @@ final class ContainerOperations {
     /** A sender who may list only a folder gets no more of the container than a HEAD would tell it. */
     private boolean mayListAll(Request request, Bucket bucket) throws RequestException {
         Request head = request.standingFor(List.of(), Headers.EMPTY);
-        return parts.access().ask(new AccessQuestion(head, Set.of("s3:ListBucket"), head.target(), bucket, null))
+        return dependencies.access().ask(new AccessQuestion(head, Set.of("s3:ListBucket"), head.target(), bucket, null))
                 != null;
     }
 
@@ -95,7 +95,8 @@ final class ContainerOperations {
         }
         boolean more = true;
         while (more && listing.room() > 0) {
-            BucketLister.Page<ObjectVersion> page = parts.objects()
+            BucketLister.Page<ObjectVersion> page = dependencies
+                    .objects()
                     .list()
                     .objects(bucket, listing.prefix, listing.delimiter, after, Math.min(PAGE, listing.room()), true);
             for (Entry<ObjectVersion> entry : page.entries()) {
@@ -118,7 +119,7 @@ final class ContainerOperations {
 
     /** Swift applies both markers to the objects, so a folder that contains a marker is listed only for an object between them. */
     private boolean hasObjectInRange(Bucket bucket, String folder, Listing listing) throws RequestException {
-        return parts.objects().list().objects(bucket, folder, "", listing.marker, 1).entries().stream()
+        return dependencies.objects().list().objects(bucket, folder, "", listing.marker, 1).entries().stream()
                 .anyMatch(entry -> entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)
                         && !listing.endsBefore(version.key()));
     }
@@ -158,7 +159,7 @@ final class ContainerOperations {
                         Documents.read(request);
                         stored.change(
                                 Objects.requireNonNull(request.authorizedBucket()),
-                                before -> before.with(changes, sender, parts.sealer()));
+                                before -> before.with(changes, sender, dependencies.sealer()));
                         return S3Response.empty(204, Headers.EMPTY);
                     });
         }
@@ -174,10 +175,10 @@ final class ContainerOperations {
 
     private void create(Call call, Account account, String container) throws RequestException {
         Choices.BucketNaming rules =
-                parts.identities().switches().ofAccount(account.id()).get(Switch.BUCKET_NAMING);
+                dependencies.identities().switches().ofAccount(account.id()).get(Switch.BUCKET_NAMING);
         // Most conflicts are seen beforehand, so that they do not appear in the logs as refusals.
         boolean free = BucketNames.brokenRule(container, rules).isEmpty()
-                && parts.facts().bucket(container, account.tenant()) == null;
+                && dependencies.facts().bucket(container, account.tenant()) == null;
         if (free) {
             try {
                 S3Call.of(call, "PUT", "/" + container).run();

@@ -37,7 +37,7 @@ final class Failures {
     static void send(Call call, RequestException refusal) {
         int status = status(call, refusal);
         if (!call.isOfPipeline(refusal) && !AuditEvent.isEveryday(status)) {
-            call.parts
+            call.dependencies
                     .audit()
                     .record(call.event
                             .changesNothing()

@@ -31,15 +31,15 @@ final class LargeObjects {
     /** About what a segment takes in memory without its key. */
     private static final int SEGMENT_BYTES = 200;
 
-    private final SwiftParts parts;
+    private final SwiftDependencies dependencies;
     private final ContainerNames names;
     private final StaticManifests manifests;
 
     /** The content of a large object as it is now. */
     record Content(long size, String etag, List<Segment> segments) {}
 
-    LargeObjects(SwiftParts parts, ContainerNames names, StaticManifests manifests) {
-        this.parts = parts;
+    LargeObjects(SwiftDependencies dependencies, ContainerNames names, StaticManifests manifests) {
+        this.dependencies = dependencies;
         this.names = names;
         this.manifests = manifests;
     }
@@ -60,7 +60,7 @@ final class LargeObjects {
         Optional<Bucket> bucket = names.find(account, prefix.container(), false);
         boolean allowed = bucket.isEmpty()
                 ? call.client().owns(account)
-                : parts.access().allowsAll(request, Set.of("s3:GetObject"), bucket.get(), prefix.object());
+                : dependencies.access().allowsAll(request, Set.of("s3:GetObject"), bucket.get(), prefix.object());
         if (!allowed) {
             throw new RequestException(RequestError.ACCESS_DENIED)
                     .because("the sender may not read all objects that the manifest names");
@@ -107,7 +107,8 @@ final class LargeObjects {
                 if (segments.size() >= MAX_DYNAMIC_SEGMENTS) {
                     throw Segment.conflict("A dynamic large object has at most " + MAX_DYNAMIC_SEGMENTS + " segments.");
                 }
-                page = parts.objects()
+                page = dependencies
+                        .objects()
                         .list()
                         .objects(
                                 bucket,

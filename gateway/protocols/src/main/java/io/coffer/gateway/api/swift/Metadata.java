@@ -141,13 +141,13 @@ record Metadata(String name, Map<String, String> values, Map<String, String> key
     void write(String prefix, Call call, Account account, Headers.Builder headers) throws RequestException {
         values.forEach((key, value) -> headers.add(prefix + Headers.capitalized(key), Texts.asHeader(value)));
         if (keys.isEmpty()
-                || call.parts
+                || call.dependencies
                         .identities()
                         .safeguards()
                         .lacksSecondFactor(call.client().identity())) {
             return;
         }
-        linkKeys(account, call.parts.sealer()).forEach((key, found) -> {
+        linkKeys(account, call.dependencies.sealer()).forEach((key, found) -> {
             if (found.isShownTo(call.client().identity())) {
                 headers.add(prefix + Headers.capitalized(key), Texts.asHeader(found.secret()));
             }

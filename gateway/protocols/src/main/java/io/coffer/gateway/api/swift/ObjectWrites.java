@@ -54,8 +54,8 @@ final class ObjectWrites {
     private record Destination(
             Account account, Address address, Bucket bucket, Headers attributes, boolean keepsManagedKey) {}
 
-    ObjectWrites(SwiftParts parts, ContainerNames names, StaticManifests manifests, LargeObjects large) {
-        this.objects = parts.objects();
+    ObjectWrites(SwiftDependencies dependencies, ContainerNames names, StaticManifests manifests, LargeObjects large) {
+        this.objects = dependencies.objects();
         this.names = names;
         this.manifests = manifests;
         this.large = large;
@@ -163,7 +163,7 @@ final class ObjectWrites {
         call.reply(
                 201,
                 headers.add("Etag", etag)
-                        .add("Last-Modified", Texts.date(call.parts.clock().millis()))
+                        .add("Last-Modified", Texts.date(call.dependencies.clock().millis()))
                         .build());
     }
 

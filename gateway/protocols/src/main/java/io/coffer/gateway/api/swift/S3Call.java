@@ -152,7 +152,7 @@ final class S3Call implements DelegatingExchange {
             return step.run(request, operation);
         });
         try {
-            call.parts
+            call.dependencies
                     .bridge()
                     .handle(new S3Bridge.Sender(AuditEvent.Api.SWIFT, peer(), client::identity), this, variation);
         } catch (RequestException e) {

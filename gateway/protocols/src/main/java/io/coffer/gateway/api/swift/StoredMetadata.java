@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Reads and changes the {@link Metadata} of accounts and containers. The caller has authorised the sender. Thread-safe. */
 final class StoredMetadata {
-    private final SwiftParts parts;
+    private final SwiftDependencies dependencies;
     private final Recent<AccountId, Metadata> recent;
 
     @FunctionalInterface
@@ -26,9 +26,9 @@ final class StoredMetadata {
         Metadata of(Metadata before) throws RequestException;
     }
 
-    StoredMetadata(SwiftParts parts) {
-        this.parts = parts;
-        this.recent = new Recent<>(parts.clock(), _ -> Metadata.MAX_BYTES, _ -> 0);
+    StoredMetadata(SwiftDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.recent = new Recent<>(dependencies.clock(), _ -> Metadata.MAX_BYTES, _ -> 0);
     }
 
     Metadata of(Account account) throws RequestException {
@@ -51,11 +51,12 @@ final class StoredMetadata {
     }
 
     void forEachLinkKey(BiConsumer<String, String> action) throws RequestException {
-        new Resealer(parts.metadata(), parts.sealer()).forEachId(ValueNames.ACCOUNT_SWIFT, id -> {
+        new Resealer(dependencies.metadata(), dependencies.sealer()).forEachId(ValueNames.ACCOUNT_SWIFT, id -> {
             AccountId account = new AccountId(id);
             secretsOf(value(account).read().value(), account).forEach(secret -> action.accept("account " + id, secret));
         });
-        parts.bucketService()
+        dependencies
+                .bucketService()
                 .forEachWith(
                         DocumentKind.SWIFT,
                         bucket -> secretsOf(of(bucket), bucket.owner())
@@ -64,13 +65,13 @@ final class StoredMetadata {
 
     private Stream<String> secretsOf(Metadata metadata, AccountId account) {
         return metadata.keys().values().stream()
-                .flatMap(text -> LinkKey.open(text, account, parts.sealer()).stream())
+                .flatMap(text -> LinkKey.open(text, account, dependencies.sealer()).stream())
                 .map(LinkKey::secret);
     }
 
     private NamedValue<Metadata, RequestException> value(AccountId account) {
         return new NamedValue<>(
-                parts.metadata(),
+                dependencies.metadata(),
                 ValueNames.ACCOUNT_SWIFT + account.value(),
                 Metadata.EMPTY,
                 Metadata::decode,
@@ -79,11 +80,12 @@ final class StoredMetadata {
 
     Metadata of(Bucket bucket) throws RequestException {
         return Objects.requireNonNullElse(
-                parts.documents().find(bucket, DocumentKind.SWIFT, Metadata.class, Metadata::decode), Metadata.EMPTY);
+                dependencies.documents().find(bucket, DocumentKind.SWIFT, Metadata.class, Metadata::decode),
+                Metadata.EMPTY);
     }
 
     void change(Bucket bucket, Change change) throws RequestException {
-        parts.bucketService().change(bucket, DocumentKind.SWIFT, before -> {
+        dependencies.bucketService().change(bucket, DocumentKind.SWIFT, before -> {
             Metadata after = change.of(Metadata.decode(before));
             return after.equals(Metadata.EMPTY) ? null : bytes(after);
         });
@@ -93,7 +95,7 @@ final class StoredMetadata {
         resealer.forEachId(
                 ValueNames.ACCOUNT_SWIFT,
                 id -> value(new AccountId(id)).update(stored -> stored.resealed(new AccountId(id), resealer)));
-        parts.bucketService().resealAll(DocumentKind.SWIFT, (bucket, document) -> {
+        dependencies.bucketService().resealAll(DocumentKind.SWIFT, (bucket, document) -> {
             Metadata before = Metadata.decode(document);
             Metadata after = before.resealed(bucket.owner(), resealer);
             return after.equals(before) ? document : bytes(after);

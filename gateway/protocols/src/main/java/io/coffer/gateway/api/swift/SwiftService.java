@@ -38,7 +38,7 @@ public final class SwiftService implements ExchangeHandler, Measured {
                             "coffer.swift.requests",
                             "Requests to Swift's API. The S3 metrics count the operations that they cause"))
             .toList();
-    private final SwiftParts parts;
+    private final SwiftDependencies dependencies;
     private final Recent<String, Optional<Account>> knownAccounts;
     private final ContainerNames names;
     private final Tokens tokens;
@@ -49,31 +49,31 @@ public final class SwiftService implements ExchangeHandler, Measured {
     private final ObjectWrites writes;
     private final Deletions deletions;
 
-    public SwiftService(SwiftParts parts) {
-        this.parts = parts;
-        this.knownAccounts = new Recent<>(parts.clock());
-        this.names = new ContainerNames(parts.buckets(), parts.bucketService());
-        StoredMetadata stored = new StoredMetadata(parts);
+    public SwiftService(SwiftDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.knownAccounts = new Recent<>(dependencies.clock());
+        this.names = new ContainerNames(dependencies.buckets(), dependencies.bucketService());
+        StoredMetadata stored = new StoredMetadata(dependencies);
         StaticManifests manifests = new StaticManifests(names);
-        LargeObjects large = new LargeObjects(parts, names, manifests);
-        this.tokens = new Tokens(parts);
+        LargeObjects large = new LargeObjects(dependencies, names, manifests);
+        this.tokens = new Tokens(dependencies);
         this.links = new TemporaryLinks(names, stored, tokens);
-        this.accounts = new AccountOperations(parts, stored);
-        this.containers = new ContainerOperations(parts, names, stored);
+        this.accounts = new AccountOperations(dependencies, stored);
+        this.containers = new ContainerOperations(dependencies, names, stored);
         this.reads = new ObjectReads(names, manifests, large);
-        this.writes = new ObjectWrites(parts, names, manifests, large);
+        this.writes = new ObjectWrites(dependencies, names, manifests, large);
         this.deletions = new Deletions(names, containers, writes, manifests);
     }
 
     /** The URL of an account for the sender of a request to any address of this process; empty if it does not serve Swift's API. */
     public String urlOf(AccountId account, Headers request) {
-        String base = parts.addresses().swift(request);
+        String base = dependencies.addresses().swift(request);
         return base.isEmpty() ? "" : base + Address.VERSION + Address.PREFIX + account.value();
     }
 
     @Override
     public void handle(Exchange exchange) {
-        try (Call call = new Call(parts, exchange)) {
+        try (Call call = new Call(dependencies, exchange)) {
             try {
                 route(call);
             } catch (RequestException e) {
@@ -92,7 +92,7 @@ public final class SwiftService implements ExchangeHandler, Measured {
 
     /** Passes each key for temporary links, with the name of its account or container. */
     public void forEachLinkKey(BiConsumer<String, String> action) throws RequestException {
-        new StoredMetadata(parts).forEachLinkKey(action);
+        new StoredMetadata(dependencies).forEachLinkKey(action);
     }
 
     private void route(Call call) throws RequestException, IOException {
@@ -102,7 +102,8 @@ public final class SwiftService implements ExchangeHandler, Measured {
             call.reply(200, Headers.of("Content-Type", "text/plain"), "OK");
             return;
         }
-        parts.identities()
+        dependencies
+                .identities()
                 .switches()
                 .ofCluster()
                 .requireTransport(call.exchange.peer().secure());
@@ -160,7 +161,11 @@ public final class SwiftService implements ExchangeHandler, Measured {
                 ? Optional.empty()
                 : knownAccounts.get(
                         name,
-                        () -> parts.identities().tenants().findAccount(name).filter(parts.cloud()::mayHaveItsName));
+                        () -> dependencies
+                                .identities()
+                                .tenants()
+                                .findAccount(name)
+                                .filter(dependencies.cloud()::mayHaveItsName));
         return found.orElseThrow(
                 () -> new RequestException(RequestError.ACCESS_DENIED).because("there is no such account"));
     }
@@ -230,7 +235,7 @@ public final class SwiftService implements ExchangeHandler, Measured {
     }
 
     public void resealLinkKeys(Resealer resealer) throws RefusedException, RequestException {
-        new StoredMetadata(parts).reseal(resealer);
+        new StoredMetadata(dependencies).reseal(resealer);
     }
 
     @Override

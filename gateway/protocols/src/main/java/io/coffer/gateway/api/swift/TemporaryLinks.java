@@ -78,7 +78,7 @@ final class TemporaryLinks {
     private static Optional<LinkKey> signer(
             Call call, Account account, Metadata metadata, List<String> texts, byte[] signature) {
         String algorithm = Objects.requireNonNull(ALGORITHMS_BY_BYTES.get(signature.length));
-        return metadata.linkKeys(account, call.parts.sealer()).values().stream()
+        return metadata.linkKeys(account, call.dependencies.sealer()).values().stream()
                 .filter(key -> texts.stream()
                         .anyMatch(text -> MessageDigest.isEqual(
                                 signature, Hmacs.sign(algorithm, Texts.utf8(key.secret()), Texts.utf8(text)))))

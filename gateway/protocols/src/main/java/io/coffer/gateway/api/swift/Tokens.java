@@ -36,9 +36,9 @@ final class Tokens {
     private final Identities identities;
     private final KeystoneLogins cloud;
 
-    Tokens(SwiftParts parts) {
-        this.identities = parts.identities();
-        this.cloud = parts.cloud();
+    Tokens(SwiftDependencies dependencies) {
+        this.identities = dependencies.identities();
+        this.cloud = dependencies.cloud();
     }
 
     static RequestException unauthorized(String why) {
@@ -69,7 +69,7 @@ final class Tokens {
                 .switches()
                 .ofAccount(holder.accountId())
                 .requireTransport(call.exchange.peer().secure());
-        call.parts
+        call.dependencies
                 .audit()
                 .record(call.event.by(holder).target(holder.principal().arn()).succeeded(200));
         call.reply(

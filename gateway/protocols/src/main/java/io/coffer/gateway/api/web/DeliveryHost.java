@@ -56,13 +56,13 @@ public final class DeliveryHost implements BucketHost {
     private static final String PASSWORD_FIELD = "password=";
     static final String UNKNOWN = "The link is unknown. It has ended, or it or its key was revoked.";
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final ObjectServer objects;
     private final LinkPages linkPages;
     private final LinkCheck links = new LinkCheck();
 
     /** The dependencies of the host. */
-    public record Parts(
+    public record Dependencies(
             Serving serving,
             BucketCache buckets,
             BucketDocuments documents,
@@ -76,10 +76,10 @@ public final class DeliveryHost implements BucketHost {
             Brandings branding,
             InstantSource clock) {}
 
-    public DeliveryHost(Parts parts) {
-        this.parts = parts;
-        this.linkPages = new LinkPages(parts.branding(), parts.lister());
-        this.objects = parts.serving().objects();
+    public DeliveryHost(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.linkPages = new LinkPages(dependencies.branding(), dependencies.lister());
+        this.objects = dependencies.serving().objects();
     }
 
     @Override
@@ -88,17 +88,17 @@ public final class DeliveryHost implements BucketHost {
     }
 
     void handle(Exchange exchange, Visits.Answerer answerer) {
-        parts.serving().visits().handle(exchange, LoggedRequest.Host.DELIVERY, answerer, this::errorPage);
+        dependencies.serving().visits().handle(exchange, LoggedRequest.Host.DELIVERY, answerer, this::errorPage);
     }
 
     /** Answers a link that names its bucket. Without a token of that bucket, a visitor does not learn whether it exists. */
     S3Response answer(Visit visit, Visits.Slot slot, HostMatch host, LinkPath.AtS3 link) throws RequestException {
         Bucket bucket;
         try {
-            bucket = parts.buckets().getPublished(link.bucket(), host.tenant());
+            bucket = dependencies.buckets().getPublished(link.bucket(), host.tenant());
             visit.isFor(bucket);
             if (!LinkCheck.isNamedIn(book(bucket), link.token())) {
-                bucket = parts.buckets().fetch(bucket.qualifiedName());
+                bucket = dependencies.buckets().fetch(bucket.qualifiedName());
             }
         } catch (RequestException e) {
             throw e.error() == RequestError.NO_SUCH_BUCKET ? denied(UNKNOWN) : e;
@@ -110,7 +110,7 @@ public final class DeliveryHost implements BucketHost {
     }
 
     private S3Response answer(Visit visit, Visits.Slot slot, HostMatch host) throws RequestException {
-        Bucket bucket = parts.buckets().getPublished(host.bucketName(), host.tenant());
+        Bucket bucket = dependencies.buckets().getPublished(host.bucketName(), host.tenant());
         if (!host.isOf(bucket)) {
             throw new RequestException(RequestError.NO_SUCH_BUCKET);
         }
@@ -122,7 +122,7 @@ public final class DeliveryHost implements BucketHost {
         if (!visit.peer().secure() && switches.get(Switch.TRANSPORT) == Choices.Transport.HTTPS_ONLY) {
             throw denied("This request must be sent by HTTPS: " + switches.explain(Switch.TRANSPORT) + ".");
         }
-        DeliveryAccess.State state = parts.openness().of(bucket, switches);
+        DeliveryAccess.State state = dependencies.openness().of(bucket, switches);
         if (state.policy() == Choices.DeliveryPolicy.OFF) {
             throw denied(state.why());
         }
@@ -130,11 +130,11 @@ public final class DeliveryHost implements BucketHost {
     }
 
     private S3Response answer(Visit visit, Visits.Slot slot, Bucket bucket, LinkPath path) throws RequestException {
-        Switches switches = parts.switches().ofBucket(bucket);
+        Switches switches = dependencies.switches().ofBucket(bucket);
         DeliveryAccess.State state = requireOpen(visit, bucket, switches);
         String token = path.token();
         if (token != null && visit.head().method().equals("POST") && LinkPages.isFromBrowser(visit)) {
-            ListedLink link = LinkCheck.find(book(parts.buckets().fetch(bucket.qualifiedName())), token);
+            ListedLink link = LinkCheck.find(book(dependencies.buckets().fetch(bucket.qualifiedName())), token);
             if (link == null) {
                 throw denied(UNKNOWN);
             }
@@ -142,7 +142,7 @@ public final class DeliveryHost implements BucketHost {
                 return unlock(visit, slot, link, path);
             }
         }
-        S3Response preflight = parts.serving().cors().apply(visit, bucket);
+        S3Response preflight = dependencies.serving().cors().apply(visit, bucket);
         if (preflight != null) {
             return preflight;
         }
@@ -162,19 +162,20 @@ public final class DeliveryHost implements BucketHost {
     }
 
     private Audience everybody(Visit visit, Bucket bucket, Switches switches) {
-        VisitorRights rights = VisitorRights.anonymous(parts.access(), visit, bucket, switches, true);
-        return new Audience(bucket, switches, parts.openness(), null, rights, visit.nowMillis());
+        VisitorRights rights = VisitorRights.anonymous(dependencies.access(), visit, bucket, switches, true);
+        return new Audience(bucket, switches, dependencies.openness(), null, rights, visit.nowMillis());
     }
 
     private Audience holder(Visit visit, Bucket bucket, Switches switches, LinkCheck.Admitted link)
             throws RequestException {
-        Identity.Signed creator = parts.issuers()
+        Identity.Signed creator = dependencies
+                .issuers()
                 .find(link.issuer())
                 .orElseThrow(() -> denied(UNKNOWN)
                         .because("the link's creator " + link.issuer().arn()
                                 + ", or its key or login, is gone or disabled"));
-        VisitorRights rights = VisitorRights.ofLink(parts.access(), visit, bucket, switches, creator);
-        return new Audience(bucket, switches, parts.openness(), link.pass(), rights, visit.nowMillis());
+        VisitorRights rights = VisitorRights.ofLink(dependencies.access(), visit, bucket, switches, creator);
+        return new Audience(bucket, switches, dependencies.openness(), link.pass(), rights, visit.nowMillis());
     }
 
     private S3Response unlock(Visit visit, Visits.Slot slot, ListedLink link, LinkPath path) throws RequestException {
@@ -219,8 +220,8 @@ public final class DeliveryHost implements BucketHost {
                     visit, audience.bucket(), pass, path, Objects.requireNonNullElse(query.first("after"), ""));
         }
         Visitor visitor = key -> audience.covers(key) ? Terms.Check.NONE : null;
-        Branding branding = parts.branding().forFilesOf(audience.bucket().owner(), head.headers());
-        S3Response page = new FolderListing(parts.lister(), audience.bucket(), visitor, "", pass.path(), query)
+        Branding branding = dependencies.branding().forFilesOf(audience.bucket().owner(), head.headers());
+        S3Response page = new FolderListing(dependencies.lister(), audience.bucket(), visitor, "", pass.path(), query)
                 .page(folder, branding);
         if (page == null) {
             throw new RequestException(RequestError.NO_SUCH_KEY);
@@ -239,7 +240,10 @@ public final class DeliveryHost implements BucketHost {
             @Override
             public S3Response open(String key) throws RequestException, IOException {
                 Visit now = new Visit(
-                        visit.head(), visit.peer(), visit.id(), parts.clock().millis());
+                        visit.head(),
+                        visit.peer(),
+                        visit.id(),
+                        dependencies.clock().millis());
                 Audience audience = audienceNow(now, bucket, String.valueOf(path.token()));
                 if (LinkPath.hasDotSegment(key)) {
                     throw denied("No link opens a key with a segment . or .. in it.");
@@ -258,7 +262,7 @@ public final class DeliveryHost implements BucketHost {
             }
         };
         FolderArchives.Archive archive =
-                parts.archives().begin(slot.partyOf(bucket), bucket, path.key(), source, visit.nowMillis());
+                dependencies.archives().begin(slot.partyOf(bucket), bucket, path.key(), source, visit.nowMillis());
         try {
             archive.addFolder(path.key());
             if (archive.size() == 0) {
@@ -274,8 +278,8 @@ public final class DeliveryHost implements BucketHost {
     /** An archive can take hours, and breaks off as soon as its link would no longer open a file. */
     private Audience audienceNow(Visit visit, Bucket earlier, String token) throws IOException {
         try {
-            Bucket bucket = parts.buckets().getCached(earlier.qualifiedName());
-            Switches switches = parts.switches().ofBucket(bucket);
+            Bucket bucket = dependencies.buckets().getCached(earlier.qualifiedName());
+            Switches switches = dependencies.switches().ofBucket(bucket);
             requireOpen(visit, bucket, switches);
             ListedLink link = LinkCheck.find(book(bucket), token);
             if (link == null || visit.nowMillis() >= link.pass().expiresMillis()) {
@@ -297,7 +301,7 @@ public final class DeliveryHost implements BucketHost {
         LinkCheck.Admitted link = links.admit(book(bucket), token, path.key(), visitor);
         if (link == null) {
             // The link may have been made a moment ago, at another gateway.
-            Bucket now = parts.buckets().fetch(bucket.qualifiedName());
+            Bucket now = dependencies.buckets().fetch(bucket.qualifiedName());
             link = now.id().equals(bucket.id()) ? links.admit(book(now), token, path.key(), visitor) : null;
         }
         if (link == null) {
@@ -307,12 +311,13 @@ public final class DeliveryHost implements BucketHost {
     }
 
     private LinkBook book(Bucket bucket) throws RequestException {
-        return LinkBook.of(bucket, parts.documents(), parts.sealer());
+        return LinkBook.of(bucket, dependencies.documents(), dependencies.sealer());
     }
 
     private S3Response serve(Visit visit, Audience audience, String asked) throws RequestException {
         Bucket bucket = audience.bucket();
-        SitePages pages = audience.switches().get(Switch.WEBSITE) ? SitePages.of(bucket, parts.documents()) : null;
+        SitePages pages =
+                audience.switches().get(Switch.WEBSITE) ? SitePages.of(bucket, dependencies.documents()) : null;
         boolean folder = isFolder(asked);
         String key = pages != null && folder && audience.covers(asked + pages.start()) ? asked + pages.start() : asked;
         try {

@@ -53,13 +53,13 @@ public final class Visits {
     private static final int MAX_FORM_BYTES = 8192;
     private static final Header NO_SNIFFING = new Header("X-Content-Type-Options", "nosniff");
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Semaphore work;
     private final RequestPlaces downloads;
     private final FairShares shares;
 
     /** The dependencies of the pipeline. */
-    public record Parts(
+    public record Dependencies(
             RequestIds ids,
             RequestObserver observer,
             AccessLog log,
@@ -166,9 +166,9 @@ public final class Visits {
     }
 
     /** @param maxInFlight requests that are worked on at once; the next one is told SlowDown */
-    public Visits(Parts parts, int maxInFlight, FairShares shares, RequestPlaces.Owners owners) {
+    public Visits(Dependencies dependencies, int maxInFlight, FairShares shares, RequestPlaces.Owners owners) {
         this.shares = shares;
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.work = new Semaphore(maxInFlight);
         this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * maxInFlight, owners);
     }
@@ -184,10 +184,10 @@ public final class Visits {
         Visit visit = new Visit(
                 exchange.head(),
                 exchange.peer(),
-                parts.ids().nextId(),
-                parts.clock().millis());
+                dependencies.ids().nextId(),
+                dependencies.clock().millis());
         try (Work.Scope scope = new Work(visit.id(), null, Timing.begin()).enter();
-                MeteredExchange metered = parts.metering().open(exchange);
+                MeteredExchange metered = dependencies.metering().open(exchange);
                 Slot slot = new Slot(metered)) {
             S3Response response = answer(visit, slot, answerer, errors);
             RequestPlaces.Place download = RequestPlaces.Place.NONE;
@@ -276,7 +276,8 @@ public final class Visits {
         Bucket bucket = visit.bucket();
         Timing timing = Timing.current();
         timing.end();
-        parts.observer()
+        dependencies
+                .observer()
                 .answered(new RequestObserver.Answered(
                         visit.id(),
                         host == LoggedRequest.Host.DELIVERY ? "Delivery" : "Website",
@@ -295,10 +296,11 @@ public final class Visits {
                         bucket,
                         timing));
         if (refusal != null && !AuditEvent.isEveryday(refusal.error().status())) {
-            parts.audit().record(audited(host, visit).refused(refusal));
+            dependencies.audit().record(audited(host, visit).refused(refusal));
         }
         if (bucket != null) {
-            parts.log()
+            dependencies
+                    .log()
                     .record(
                             bucket,
                             () -> logged(

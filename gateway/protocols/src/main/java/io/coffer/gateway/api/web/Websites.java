@@ -23,19 +23,20 @@ import io.coffer.gateway.store.object.BucketLister;
 
 /** The website host of every bucket. It is given nothing with which it could write. Thread-safe. */
 public final class Websites implements BucketHost {
-    private final Parts parts;
+    private final Dependencies dependencies;
 
     /** The dependencies of websites. */
-    public record Parts(
+    public record Dependencies(
             Serving serving, BucketCache buckets, BucketLister lister, SwitchSource switches, SiteRules rules) {}
 
-    public Websites(Parts parts) {
-        this.parts = parts;
+    public Websites(Dependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
     public void handle(Exchange exchange, HostMatch host) {
-        parts.serving()
+        dependencies
+                .serving()
                 .visits()
                 .handle(
                         exchange,
@@ -45,29 +46,30 @@ public final class Websites implements BucketHost {
     }
 
     private S3Response answer(Visit visit, Visits.Slot slot, HostMatch host) throws RequestException {
-        Bucket bucket = parts.buckets().getPublished(host.bucketName(), host.tenant());
+        Bucket bucket = dependencies.buckets().getPublished(host.bucketName(), host.tenant());
         if (!host.isOf(bucket)) {
             throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", host.bucketName());
         }
         visit.isFor(bucket);
-        Switches switches = parts.switches().ofBucket(bucket);
+        Switches switches = dependencies.switches().ofBucket(bucket);
         if (!visit.peer().secure() && switches.get(Switch.TRANSPORT) == Choices.Transport.HTTPS_ONLY) {
             throw new RequestException(
                     RequestError.ACCESS_DENIED,
                     "This site must be asked for by HTTPS: " + switches.explain(Switch.TRANSPORT) + ".");
         }
-        WebsiteConfiguration configuration = parts.rules().require(bucket, switches);
-        S3Response preflight = parts.serving().cors().apply(visit, bucket);
+        WebsiteConfiguration configuration = dependencies.rules().require(bucket, switches);
+        S3Response preflight = dependencies.serving().cors().apply(visit, bucket);
         if (preflight != null) {
             return preflight;
         }
         Request request = Request.parse("GET", visit.head().target(), Headers.EMPTY, null);
-        Visitor visitor = parts.rules().visitor(visit, bucket, switches);
+        Visitor visitor = dependencies.rules().visitor(visit, bucket, switches);
         FolderListing listing = switches.get(Switch.FOLDER_LISTING)
-                ? new FolderListing(parts.lister(), bucket, visitor, configuration.indexSuffix(), "", request.query())
+                ? new FolderListing(
+                        dependencies.lister(), bucket, visitor, configuration.indexSuffix(), "", request.query())
                 : null;
         WebsiteLookup.Options options = new WebsiteLookup.Options(switches.get(Switch.SINGLE_PAGE), listing);
-        return new WebsiteLookup(parts.serving().objects(), visit, slot, bucket, configuration, visitor, options)
+        return new WebsiteLookup(dependencies.serving().objects(), visit, slot, bucket, configuration, visitor, options)
                 .answer(request);
     }
 }

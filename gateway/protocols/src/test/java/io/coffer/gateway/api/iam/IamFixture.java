@@ -92,7 +92,7 @@ abstract class IamFixture {
                 TestSwitches.of());
         api = IamActions.of(identities, new OwnBucketPolicies(new BucketCache(metadata, clock), facts));
         QueryService service = new QueryService(
-                new QueryService.Parts(
+                new QueryService.Dependencies(
                         new RequestIds(clock, ThreadLocalRandom::current),
                         new Authenticator(AuthSettings.DEFAULT.ofAdmin(QueryService.SIGNING_SERVICES), credentials),
                         events::add,

@@ -4,7 +4,7 @@ import static io.coffer.gateway.api.iam.query.QueryClient.first;
 import static io.coffer.gateway.api.iam.query.QueryClient.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
@@ -118,7 +118,7 @@ class IamMatrixTest extends IamFixture {
             "CreateOpenIDConnectProvider");
 
     private String madeKey = "";
-    private Seed seed = new Seed("");
+    private TotpSecret seed = new TotpSecret("");
 
     enum Permitted {
         ROOT,
@@ -160,7 +160,7 @@ class IamMatrixTest extends IamFixture {
                         .replace("$KEY", madeKey))
                 .map(pair -> Pattern.compile("\\$CODE(.)")
                         .matcher(pair)
-                        .replaceAll(step -> seed.code(now / Seed.STEP_MILLIS + Integer.parseInt(step.group(1)))))
+                        .replaceAll(step -> seed.code(now / TotpSecret.STEP_MILLIS + Integer.parseInt(step.group(1)))))
                 .flatMap(pair -> Stream.of(pair.split("=", 2)))
                 .toArray(String[]::new);
     }
@@ -207,7 +207,7 @@ class IamMatrixTest extends IamFixture {
             if (call.action().equals("CreateAccessKey")) {
                 madeKey = first(answer, "AccessKeyId");
             } else if (call.action().equals("CreateVirtualMFADevice")) {
-                seed = new Seed(new String(
+                seed = new TotpSecret(new String(
                         Base64.getDecoder().decode(first(answer, "Base32StringSeed")), StandardCharsets.US_ASCII));
             }
         }

@@ -308,7 +308,7 @@ final class MinioAdminTest {
     @Test
     void aListThatIsTooLongIsRefusedRatherThanCut() {
         for (int i = 0; i <= 10_000; i++) {
-            store.metadata.tell(new IdentityCommand.PutEntity(
+            store.metadata.execute(new IdentityCommand.PutEntity(
                     new Group(store.identities.entities().newInfo(EntityKind.GROUP, ROOT.id(), "g" + i))));
         }
         assertThat(root.call("GET groups").refused(400, "XMinioAdminListTooLong"))

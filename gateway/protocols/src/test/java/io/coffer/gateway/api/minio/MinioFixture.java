@@ -66,7 +66,7 @@ final class MinioFixture implements AutoCloseable {
     final ServerInfo info;
     final Quotas quotas;
     final FakeResources resources = new FakeResources();
-    final MinioAdmin.Parts parts;
+    final MinioAdmin.Dependencies dependencies;
     final MinioAdmin admin;
     final Client root = client("ROOT");
     final Client other = client("OTHER");
@@ -89,7 +89,7 @@ final class MinioFixture implements AutoCloseable {
         BucketService buckets = new BucketService(service, new BucketCache(service, clock));
         this.info = new ServerInfo(service, buckets, protections, "1.2.3", clock);
         this.quotas = new Quotas(service, buckets);
-        this.parts = new MinioAdmin.Parts(
+        this.dependencies = new MinioAdmin.Dependencies(
                 new RequestIds(clock, ThreadLocalRandom::current),
                 AuthSettings.DEFAULT.withRegions(List.of("eu-central-1")),
                 identities,
@@ -100,7 +100,7 @@ final class MinioFixture implements AutoCloseable {
                 events::add,
                 clock,
                 RANDOM);
-        this.admin = new MinioAdmin(parts);
+        this.admin = new MinioAdmin(dependencies);
         try {
             AccountKeys keys = new AccountKeys(service, sealer, RANDOM);
             keys.ensureRootKey(metadata.given().account(ROOT).id(), "ROOT", "ROOT-secret");

@@ -131,9 +131,10 @@ final class MinioQuotaTest {
         QuotaHolder bucket = photos(OTHER);
         store.other.call(SET, "{'size':1}").ok();
         QuotaLimits other = new QuotaLimits(new Quantity(1, 20), NONE, 0, Authority.ACCOUNT);
-        store.metadata.intercept(Interceptor.before(_ -> store.metadata.tell(new QuotaCommand.SetQuota(bucket, other)))
-                .times(1)
-                .when(call -> call.message() instanceof QuotaCommand.SetQuota));
+        store.metadata.intercept(
+                Interceptor.before(_ -> store.metadata.execute(new QuotaCommand.SetQuota(bucket, other)))
+                        .times(1)
+                        .when(call -> call.message() instanceof QuotaCommand.SetQuota));
 
         store.other.call(SET, "{'size':7}").ok();
 

@@ -76,7 +76,7 @@ final class AcmeOrdersTest extends AcmeFixture {
     private Acme acme() {
         Domains domains = new Domains(
                 metadata, sealer, new Hosts(TestSwitches.supplied(() -> Switches.DEFAULT), List.of()), clock);
-        return new Acme(new Acme.Parts(
+        return new Acme(new Acme.Dependencies(
                 metadata,
                 new ClusterMapCache(metadata, clock, () -> ClusterMap.EMPTY),
                 sealer,

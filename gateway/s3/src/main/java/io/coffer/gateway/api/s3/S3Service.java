@@ -67,7 +67,7 @@ public final class S3Service implements ExchangeHandler, Measured {
      *
      * @param systemFiles lets an operation serve the {@link SystemFiles}
      */
-    public record Parts(
+    public record Dependencies(
             RequestIds ids,
             SenderCheck senders,
             AccessCheck access,
@@ -83,31 +83,34 @@ public final class S3Service implements ExchangeHandler, Measured {
             UnaryOperator<Operation> systemFiles) {}
 
     /** @throws IllegalArgumentException if two of the operations could answer the same request */
-    public S3Service(S3Settings settings, Parts parts, List<? extends Operation> operations) {
+    public S3Service(S3Settings settings, Dependencies dependencies, List<? extends Operation> operations) {
         this.metrics = new MetricSet();
-        this.ids = parts.ids();
-        this.metering = parts.metering();
+        this.ids = dependencies.ids();
+        this.metering = dependencies.metering();
         this.admission = new Admission(
-                settings.maxInFlight(), metering.transfers().patience(), parts.shares(), parts.buckets()::tenantOf);
+                settings.maxInFlight(),
+                metering.transfers().patience(),
+                dependencies.shares(),
+                dependencies.buckets()::tenantOf);
         this.shared = new RequestSteps.Shared(
-                new SwitchGate(parts.switches(), parts.senders()),
-                new Cors(parts.buckets(), parts.documents(), settings.corsOrigins()),
+                new SwitchGate(dependencies.switches(), dependencies.senders()),
+                new Cors(dependencies.buckets(), dependencies.documents(), settings.corsOrigins()),
                 new RouteTable(operations),
-                parts.systemFiles(),
-                parts.buckets(),
-                parts.access(),
-                new BodyPolicies(parts.shares().documents()),
-                new OperationRunner(parts.access()));
+                dependencies.systemFiles(),
+                dependencies.buckets(),
+                dependencies.access(),
+                new BodyPolicies(dependencies.shares().documents()),
+                new OperationRunner(dependencies.access()));
         this.entrance = new RequestSteps.Entrance(
-                new RequestParser(parts.hosts())::parse,
-                parts.senders(),
-                new S3Audit(parts.audit()),
+                new RequestParser(dependencies.hosts())::parse,
+                dependencies.senders(),
+                new S3Audit(dependencies.audit()),
                 UnaryOperator.identity());
         this.responder = new Responder(settings);
         this.reports = new RequestReports(
                 entrance.audit(),
-                parts.observer(),
-                new S3AccessLog(parts.accessLog(), parts.buckets(), parts.access()));
+                dependencies.observer(),
+                new S3AccessLog(dependencies.accessLog(), dependencies.buckets(), dependencies.access()));
         metrics.gauge(
                 "coffer.s3.requests.available",
                 "S3 requests that may still begin before further ones wait",

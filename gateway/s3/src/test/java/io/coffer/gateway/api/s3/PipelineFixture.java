@@ -129,7 +129,7 @@ final class PipelineFixture implements AutoCloseable {
         MetadataService metadata = new MetadataService(group, clock, () -> random, Duration.ofSeconds(1));
         return new S3Service(
                 settings,
-                new S3Service.Parts(
+                new S3Service.Dependencies(
                         new RequestIds(clock, () -> random),
                         authenticator(),
                         new Authorizer(resources, TestShares.standard()),

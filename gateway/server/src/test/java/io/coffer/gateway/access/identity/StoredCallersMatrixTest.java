@@ -163,7 +163,7 @@ final class StoredCallersMatrixTest extends IdentityFixture {
                 .toList();
         S3Service s3 = new S3Service(
                 S3Settings.DEFAULT,
-                new S3Service.Parts(
+                new S3Service.Dependencies(
                         new RequestIds(clock, Random::new),
                         new Authenticator(AuthSettings.DEFAULT, there.credentials()),
                         access,

@@ -121,7 +121,7 @@ final class AdminClusterTest extends AdminFixture {
         refused(run("POST", "/v1/nodes/nobody/lost", ""), 404, "NoSuchNode");
         assertThat(group.map().nodes().get(node(1)).state()).isEqualTo(Node.State.UP);
 
-        group.tell(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
+        group.execute(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
         assertThat(run("POST", lost, "").status()).isEqualTo(204);
         assertThat(group.map().nodes().get(node(1)).state()).isEqualTo(Node.State.LOST);
     }
@@ -157,7 +157,7 @@ final class AdminClusterTest extends AdminFixture {
                 .isEqualTo(204);
         assertThat(group.map().disks().get(missing).path()).isEmpty();
 
-        group.tell(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
+        group.execute(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
         assertThat(run("POST", "/v1/disks/" + full + "/replace", "").status())
                 .as("its node doesn't run without it")
                 .isEqualTo(204);
@@ -175,7 +175,7 @@ final class AdminClusterTest extends AdminFixture {
         refused(run("POST", adopt, "{\"node\":\"nobody\"}"), 404, "NoSuchNode");
         refused(run("POST", "/v1/disks/" + disk(2) + "/adopt", second), 404, "NoSuchDisk");
 
-        group.tell(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
+        group.execute(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
         assertThat(run("POST", adopt, second).status()).isEqualTo(204);
         assertThat(group.map().disks().get(disk(1)).node()).isEqualTo(node(2));
     }
@@ -302,7 +302,7 @@ final class AdminClusterTest extends AdminFixture {
 
     private void metaservers(int last) {
         for (int i = 5; i <= last; i++) {
-            group.tell(new NodeCommand.RegisterNode(
+            group.execute(new NodeCommand.RegisterNode(
                     new Node(node(i), Node.Role.METASERVER, "n" + i, "s/r/h" + i, "h:1", "h:2", Node.State.UP, false)));
         }
     }
@@ -327,8 +327,8 @@ final class AdminClusterTest extends AdminFixture {
         run("DELETE", "/v1/metaservers/n5", "");
         assertGroupsHave(5, 6, 7, 8, 9);
 
-        group.tell(new NodeCommand.SetGroupLoad(GroupId.SYSTEM, new GroupLoad(700, 8)));
-        group.tell(new NodeCommand.SetGroup(
+        group.execute(new NodeCommand.SetGroupLoad(GroupId.SYSTEM, new GroupLoad(700, 8)));
+        group.execute(new NodeCommand.SetGroup(
                 new GroupMoves(group.map(), _ -> Long.MAX_VALUE).next().getFirst()));
         assertThat(ok("GET", "/v1/metaservers", "").toString()).contains("""
     "sizeBytes":700,"requestsPerSecond":8,"movingFrom":"n5","movingTo":"n10","draining":["n5"]""");
@@ -340,7 +340,7 @@ final class AdminClusterTest extends AdminFixture {
     void aMetaserverThatIsDownIsReplacedAtOnceWhenItIsRemoved() {
         cluster(0, Node.State.UP);
         metaservers(8);
-        group.tell(new NodeCommand.SetNodeState(node(5), Node.State.DOWN));
+        group.execute(new NodeCommand.SetNodeState(node(5), Node.State.DOWN));
         run("DELETE", "/v1/metaservers/n5", "");
         assertGroupsHave(6, 7, 8);
     }
@@ -349,7 +349,7 @@ final class AdminClusterTest extends AdminFixture {
     void theMembersOfARemovedMetaserverGoToDifferentOnes() {
         cluster(0, Node.State.UP);
         metaservers(12);
-        group.tell(new NodeCommand.SetNodeState(node(5), Node.State.DOWN));
+        group.execute(new NodeCommand.SetNodeState(node(5), Node.State.DOWN));
         run("DELETE", "/v1/metaservers/n5", "");
         assertThat(group.map().groups().values())
                 .hasSizeGreaterThan(1)
@@ -358,7 +358,7 @@ final class AdminClusterTest extends AdminFixture {
     }
 
     private void behind(NodeId... nodes) {
-        group.map().groups().keySet().forEach(id -> group.tell(new NodeCommand.SetGroupBehind(id, List.of(nodes))));
+        group.map().groups().keySet().forEach(id -> group.execute(new NodeCommand.SetGroupBehind(id, List.of(nodes))));
     }
 
     @Test

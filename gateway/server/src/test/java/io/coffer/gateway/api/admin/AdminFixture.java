@@ -125,7 +125,7 @@ abstract class AdminFixture {
                     console(),
                     locks(),
                     new Gateway.Patience(Duration.ZERO, new Verifier.Budget(Duration.ofMinutes(1), 3))),
-            new Gateway.Parts(
+            new Gateway.Dependencies(
                     group,
                     node -> Optional.of(dataserver(node)),
                     (_, _, _) -> {},
@@ -203,8 +203,8 @@ abstract class AdminFixture {
     }
 
     void raiseTo(int version) {
-        group.tell(new ClusterCommand.RaiseClusterVersion(version));
-        group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
+        group.execute(new ClusterCommand.RaiseClusterVersion(version));
+        group.execute(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
     }
 
     /** It is called before the fields of a subclass are set. */

@@ -112,7 +112,7 @@ final class AdminProtectionTest extends AdminFixture {
         String definition = json("{'name':'mixed','smallClass':' Flash'}");
         assertThat(ok("GET", POLICIES, "").toString()).doesNotContain("Class");
         for (int i = 1; i <= 3; i++) {
-            group.tell(new NodeCommand.SetDiskClass(new DiskId(new UUID(1, i)), new DiskClass("flash")));
+            group.execute(new NodeCommand.SetDiskClass(new DiskId(new UUID(1, i)), new DiskClass("flash")));
         }
         assertThat(ok("POST", POLICIES, definition).toString())
                 .contains(json("'smallBelow':'128 KiB','largeClass':'default','smallClass':'flash'"));

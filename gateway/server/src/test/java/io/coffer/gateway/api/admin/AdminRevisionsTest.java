@@ -183,8 +183,7 @@ final class AdminRevisionsTest extends TenantsFixture {
     void aRecoveryWindow() {
         group.given().bucket("records", ROOT);
         String path = "buckets/records/window";
-        check(new Document(
-                "GET " + path, "/revision", "PUT " + path + " {'length':'%s'}", List.of("1d", "2d", "3d")));
+        check(new Document("GET " + path, "/revision", "PUT " + path + " {'length':'%s'}", List.of("1d", "2d", "3d")));
     }
 
     @Test

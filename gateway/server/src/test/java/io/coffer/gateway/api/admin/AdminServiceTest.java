@@ -248,7 +248,7 @@ final class AdminServiceTest extends AdminFixture {
         JsonNode purge = ok("DELETE", "/v1/buckets/b?force=true", "");
         assertThat(purge.get("state").asString()).isEqualTo("RUNNING");
         Partition only = bucket.partitions().getFirst();
-        group.tell(
+        group.execute(
                 only.group(), new ObjectCommand.PurgePartition(bucket.id(), only.id(), ByteBuffer.allocate(0), 10, 0));
         done(run("DELETE", "/v1/buckets/b", ""));
         refused(run("DELETE", "/v1/buckets/b", ""), 404, "NoSuchBucket");
@@ -345,7 +345,7 @@ final class AdminServiceTest extends AdminFixture {
 
     @Test
     void anOperatorsKeyIsMadeEnabledOrGivenItsNewSecret() throws Exception {
-        group.tell(new AccountCommand.SetAccessKeyEnabled("ROOT", false));
+        group.execute(new AccountCommand.SetAccessKeyEnabled("ROOT", false));
         accounts.ensureRootKey(ROOT, "ROOT", ROOT_SECRET);
         assertThat(storedKey("ROOT").enabled()).isTrue();
         accounts.ensureRootKey(ROOT, "ROOT", "another");

@@ -112,7 +112,7 @@ final class AdminUpgradeTest extends AdminFixture {
                 .contains("\"UpgradeUnfinished\"", "metadata group 7 is still starting");
         assertThat(group.version(GroupId.SYSTEM)).isEqualTo(PREVIOUS);
 
-        group.tell(fresh, new RaiseGroupVersion(PREVIOUS));
+        group.execute(fresh, new RaiseGroupVersion(PREVIOUS));
         assertThat(ok("POST", "/v1/upgrade/finish", "").get("finished").asBoolean())
                 .isTrue();
     }

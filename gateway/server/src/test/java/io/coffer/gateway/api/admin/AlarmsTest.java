@@ -340,9 +340,9 @@ final class AlarmsTest extends AdminFixture {
     void aNewLockHasWaitedForAMinuteWhateverTheJobsDo() {
         GroupId buckets = GroupId.ONLY_BUCKETS;
         BucketId vault = group.given().bucket("vault", ROOT).id();
-        group.tell(buckets, new TierCommand.QueueMoves(vault, List.of("k"), true));
+        group.execute(buckets, new TierCommand.QueueMoves(vault, List.of("k"), true));
         now += Duration.ofSeconds(50).toMillis();
-        group.tell(buckets, new TierCommand.QueueMoves(vault, List.of("a", "k"), true));
+        group.execute(buckets, new TierCommand.QueueMoves(vault, List.of("a", "k"), true));
         expect();
 
         now += Duration.ofSeconds(20).toMillis();
@@ -351,7 +351,7 @@ final class AlarmsTest extends AdminFixture {
 
         List<Revisit> oldest = group.ask(buckets, new TierQuery.ListNewLocks(new ListRevisits(null, 1)))
                 .revisits();
-        group.tell(buckets, new TierCommand.FinishMoves(oldest, true));
+        group.execute(buckets, new TierCommand.FinishMoves(oldest, true));
         expect();
     }
 

@@ -73,7 +73,7 @@ final class ClassAlarmsTest extends AdminFixture {
 
     private void define(String name, DiskClass large) {
         volume(2, flash);
-        group.tell(new ProtectionCommand.CreatePolicy(
+        group.execute(new ProtectionCommand.CreatePolicy(
                 new ProtectionPolicy(name, COPIES, COPIES, 1 << 18, null, Sites.ANY, false, large, FLASH)));
     }
 
@@ -161,7 +161,7 @@ final class ClassAlarmsTest extends AdminFixture {
     @Test
     void aChangeOfClassThatCannotFinishIsOneAlarm() {
         mix();
-        group.tell(new NodeCommand.SetDiskClass(flash.getFirst().id(), DiskClass.DEFAULT));
+        group.execute(new NodeCommand.SetDiskClass(flash.getFirst().id(), DiskClass.DEFAULT));
         JsonNode report = expect("WARNING DRAIN_BLOCKED h1:/flash");
         assertThat(report.at("/causes/0/remedy").asString()).contains("change the class back");
         assertThat(report.get("alarms").findValuesAsString("kind")).doesNotContain("VOLUMES_CROWDED");
@@ -175,7 +175,7 @@ final class ClassAlarmsTest extends AdminFixture {
         define("fast", FLASH);
         hard.forEach(disk -> group.given().disk(disk.withClass(FLASH)));
         expect("CRITICAL NO_OPEN_VOLUME disk class default");
-        group.tell(new ProtectionCommand.SetDefaultPolicy(null, "fast"));
+        group.execute(new ProtectionCommand.SetDefaultPolicy(null, "fast"));
         assertThat(expect().at("/capacity/usableBytes").asLong())
                 .as("without the margin of 3 %")
                 .isEqualTo(87_870);

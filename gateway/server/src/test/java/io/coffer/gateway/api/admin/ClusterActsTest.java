@@ -151,7 +151,7 @@ final class ClusterActsTest extends ActsFixture {
                                 .encode());
         needsApproval(Act.GIVE_UP_DATA, "DELETE orphans/" + last.id());
 
-        group.tell(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
+        group.execute(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
         call("POST nodes/" + node.id() + "/lost");
         call("POST disks/" + spare.id() + "/replace");
         needsApproval(Act.GIVE_UP_DATA, "POST disks/" + last.id() + "/replace");
@@ -171,7 +171,7 @@ final class ClusterActsTest extends ActsFixture {
         Disk last = new Disk(new DiskId(new UUID(2, 1)), node.id(), "/disk", Disk.State.FAILED, 100, 40);
         Disk empty = new Disk(new DiskId(new UUID(2, 2)), node.id(), "/disk", Disk.State.HEALTHY, 100, 100);
         group.given().map(ClusterMap.of(1, List.of(node), List.of(last, empty), List.of(onlyCopyOn(last))));
-        group.tell(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
+        group.execute(new NodeCommand.SetNodeState(node.id(), Node.State.DOWN));
 
         needsApproval(Act.GIVE_UP_DATA, "POST disks/" + empty.id() + "/replace");
 

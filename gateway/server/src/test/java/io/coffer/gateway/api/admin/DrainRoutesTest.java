@@ -98,7 +98,7 @@ final class DrainRoutesTest extends AdminFixture {
     }
 
     private void stop(int node, Node.State state) {
-        group.tell(new NodeCommand.SetNodeState(nodeId(node), state));
+        group.execute(new NodeCommand.SetNodeState(nodeId(node), state));
     }
 
     private FakeExchange post(String path) {
@@ -312,7 +312,7 @@ final class DrainRoutesTest extends AdminFixture {
     @Test
     void aCodeMayLoseItsWriteQuorumWhileCopiesStandIn() {
         dataservers(4);
-        group.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
+        group.execute(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(
                 "coded", ProtectionScheme.parse("ec-2+1"), ProtectionScheme.parse("replica-2"), 1000, null)));
         volume(1, "ec-2+1", 1, 2, 3);
         conflict(maintain(1, ""), "MaintenanceUnsafe", "no volume of ec-2+1 would take writes");
@@ -365,7 +365,7 @@ final class DrainRoutesTest extends AdminFixture {
             disk(number, number, 60);
         }
         ProtectionPolicy standard = ProtectionPolicy.of(ProtectionScheme.parseWithSites(scheme));
-        group.tell(new ProtectionCommand.CreatePolicy(
+        group.execute(new ProtectionCommand.CreatePolicy(
                 new ProtectionPolicy("both", standard.large(), standard.small(), 0, null, standard.sites())));
         volume(1, standard.kindFor(0).toString(), 1, 2, 3, 5, 6);
     }
@@ -461,10 +461,10 @@ final class DrainRoutesTest extends AdminFixture {
     @Test
     void theRemovedNodesAreListedWithTheStateOfTheirKeys() {
         dataservers(3);
-        group.tell(new NodeCommand.RemoveNode(nodeId(1)));
-        group.tell(new NodeCommand.RemoveNode(nodeId(2), true));
-        group.tell(new NodeCommand.RemoveNode(nodeId(3), true));
-        group.tell(new NodeCommand.AcknowledgeRemoval(nodeId(3), true));
+        group.execute(new NodeCommand.RemoveNode(nodeId(1)));
+        group.execute(new NodeCommand.RemoveNode(nodeId(2), true));
+        group.execute(new NodeCommand.RemoveNode(nodeId(3), true));
+        group.execute(new NodeCommand.AcknowledgeRemoval(nodeId(3), true));
 
         assertThat(ok("GET", "/v1/removed-nodes", "").path("items"))
                 .map(node ->

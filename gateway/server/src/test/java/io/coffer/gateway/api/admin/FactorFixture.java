@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.browser.BrowserSessions;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.core.error.RequestException;
@@ -25,7 +25,7 @@ abstract class FactorFixture extends TenantsFixture {
     static final String SERIAL = "arn:aws:iam::000000000001:mfa/ann";
     Key ann = ROOT_KEY;
     Key passed = ROOT_KEY;
-    Seed seed = new Seed("");
+    TotpSecret seed = new TotpSecret("");
     List<String> recovery = List.of();
 
     @BeforeEach
@@ -49,18 +49,18 @@ abstract class FactorFixture extends TenantsFixture {
         use(passed);
     }
 
-    Seed propose(String query) {
-        return new Seed(call("POST second-factor" + query).get("seed").asString());
+    TotpSecret propose(String query) {
+        return new TotpSecret(call("POST second-factor" + query).get("seed").asString());
     }
 
-    String enable(String query, Seed device) {
+    String enable(String query, TotpSecret device) {
         return "POST second-factor/enable" + query + " {'code':'" + next(device) + "'}";
     }
 
     /** Advances the clock to the device's next code. */
-    String next(Seed device) {
-        now += Seed.STEP_MILLIS;
-        return device.code(now / Seed.STEP_MILLIS);
+    String next(TotpSecret device) {
+        now += TotpSecret.STEP_MILLIS;
+        return device.code(now / TotpSecret.STEP_MILLIS);
     }
 
     void require(boolean approvals) throws RequestException {

@@ -60,7 +60,7 @@ final class HardeningTest extends OperatorsFixture {
     void keysAreJudgedByTheirLastUse() {
         Key program = user("root", "program", "none");
         now += Duration.ofDays(91).toMillis();
-        group.tell(new IdentityCommand.NoteKeyUses(Stream.of(ann, program)
+        group.execute(new IdentityCommand.NoteKeyUses(Stream.of(ann, program)
                 .map(key -> new KeyUse(key.id(), now, "", "s3"))
                 .toList()));
 

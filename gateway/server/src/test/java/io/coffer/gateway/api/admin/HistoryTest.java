@@ -211,7 +211,7 @@ final class HistoryTest extends AdminFixture {
                 .isTrue();
         for (int hour = 1; hour <= 48; hour++) {
             long spike = hour == 40 ? 3000 : 0;
-            group.tell(new NodeCommand.ReportDisk(DISK, Disk.State.HEALTHY, 10_000, 5_280 - 10L * hour - spike, 0));
+            group.execute(new NodeCommand.ReportDisk(DISK, Disk.State.HEALTHY, 10_000, 5_280 - 10L * hour - spike, 0));
             work(gateway, 1, HOUR);
         }
         JsonNode health = ok("GET", "/v1/health", "");

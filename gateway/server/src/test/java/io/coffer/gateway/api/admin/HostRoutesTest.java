@@ -71,7 +71,9 @@ final class HostRoutesTest extends AdminFixture {
     }
 
     private void stop(int host) {
-        "mdg".chars().forEach(role -> group.tell(new NodeCommand.SetNodeState(id((char) role, host), Node.State.DOWN)));
+        "mdg"
+                .chars()
+                .forEach(role -> group.execute(new NodeCommand.SetNodeState(id((char) role, host), Node.State.DOWN)));
     }
 
     private void refusedUnchanged(String request, String body, int status, String code) {
@@ -198,7 +200,7 @@ final class HostRoutesTest extends AdminFixture {
             assertThat(answer.get("joinLine").asString()).startsWith("coffer join h2:1,h3:1 ");
             assertThat(answer.at("/host/task").asString()).isEqualTo("AWAITING_SUCCESSOR");
         }
-        group.tell(
+        group.execute(
                 new NodeCommand.RegisterNode(node('m', Node.Role.METASERVER, 9).renamed("m1", "s/r/h1")));
         refused(run("POST", "/v1/hosts/h1/replace", "{}"), 409, "AlreadyReplaced");
         refused(run("POST", "/v1/hosts/h1/remove", ""), 409, "AlreadyReplaced");

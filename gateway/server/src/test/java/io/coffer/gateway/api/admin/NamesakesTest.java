@@ -189,7 +189,7 @@ class NamesakesTest extends TenantsFixture {
         assertThat(storedPolicy()).contains(ann.id());
         putPolicy(lab, "own", statement("Allow", "Principal", arn("user/ann")).replace("data", "own"));
         putPolicy(office, "data", statement("Allow", "Principal", arn("user/ann")));
-        group.tell(new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
+        group.execute(new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
         assertThat(list(user("lab", "ann", "none"), "own")).isEqualTo(403);
         assertThat(storedPolicy()).contains("user/ann#AIDA0");
 
@@ -202,9 +202,9 @@ class NamesakesTest extends TenantsFixture {
         call("POST accounts/lab/users {'name':'ann'}");
         putPolicy(office, "data", statement("Allow", "Principal", arn("user/ann")));
         User ann = identities.entities().require(User.class, idOf("lab"), "ann");
-        group.tell(new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
+        group.execute(new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));
         // An upgraded store has no such mark yet.
-        group.tell(new ClusterCommand.SetDocument("freed-names-complete", 1, ByteBuffer.allocate(0)));
+        group.execute(new ClusterCommand.SetDocument("freed-names-complete", 1, ByteBuffer.allocate(0)));
         newUser("bob");
         assertThat(list(newUser("ann"), "data")).isEqualTo(403);
     }

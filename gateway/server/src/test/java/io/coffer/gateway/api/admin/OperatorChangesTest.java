@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.api.iam.query.QueryClient;
 import java.util.List;
 import java.util.stream.Stream;
@@ -110,8 +110,9 @@ final class OperatorChangesTest extends OperatorsFixture {
             assertThat(ask(promotion)).as(change).isNotEqualTo(id);
         }
         approve(bob, ask(promotion));
-        Seed seed = new Seed(call("POST second-factor?user=cay").path("seed").asString());
-        call("POST second-factor/enable?user=cay {'code':'" + seed.code(now / Seed.STEP_MILLIS) + "'}");
+        TotpSecret seed =
+                new TotpSecret(call("POST second-factor?user=cay").path("seed").asString());
+        call("POST second-factor/enable?user=cay {'code':'" + seed.code(now / TotpSecret.STEP_MILLIS) + "'}");
         approve(bob, ask(promotion));
         call(promotion);
     }

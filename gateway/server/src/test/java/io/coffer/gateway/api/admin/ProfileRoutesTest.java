@@ -82,7 +82,7 @@ final class ProfileRoutesTest extends TenantsFixture {
     void aChangeThatWasNeverAnnouncedArrivesAllTheSame() throws Exception {
         call("PUT accounts/office/profile {'profile':'nhn'}");
         assertThat(checksumsOfLab()).isEqualTo(Checksums.VERIFY);
-        group.tell(new ClusterCommand.SetDocument(
+        group.execute(new ClusterCommand.SetDocument(
                 "account-switches/" + idOf("lab").value(), 0, StandardCharsets.UTF_8.encode("s3.checksums=reject\n")));
         now += 60_000;
         assertThat(checksumsOfLab()).isEqualTo(Checksums.REJECT);

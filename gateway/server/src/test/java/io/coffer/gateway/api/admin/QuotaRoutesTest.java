@@ -87,8 +87,9 @@ final class QuotaRoutesTest extends TenantsFixture {
     void aRecallBeforeTheBucketsWereChargedDoesNotCount() throws Exception {
         QuotaHolder lab = new QuotaHolder.OfAccount(idOf("lab"));
         QuotaLimits limits = new QuotaLimits(new Quantity(100, 100), 100, 0, QuotaLimits.Authority.OPERATOR);
-        Quota begun = group.tell(new QuotaCommand.SetQuota(lab, limits)).first().orElseThrow();
-        group.tell(new QuotaCommand.RequestGrant(
+        Quota begun =
+                group.execute(new QuotaCommand.SetQuota(lab, limits)).first().orElseThrow();
+        group.execute(new QuotaCommand.RequestGrant(
                 begun.id(), metadata.allowances().recall(begun), GroupId.ONLY_BUCKETS, Quantity.ZERO));
         quotaSurvey.run(_ -> true);
 
@@ -141,7 +142,7 @@ final class QuotaRoutesTest extends TenantsFixture {
     void aPatchKeepsAConcurrentChangeAndRemovesTheQuotaWithItsLastLimit() {
         QuotaHolder lab = new QuotaHolder.OfAccount(idOf("lab"));
         QuotaLimits other = new QuotaLimits(new Quantity(1, 20), 3, 80, QuotaLimits.Authority.OPERATOR);
-        group.intercept(Interceptor.before(_ -> group.tell(new QuotaCommand.SetQuota(lab, other)))
+        group.intercept(Interceptor.before(_ -> group.execute(new QuotaCommand.SetQuota(lab, other)))
                 .times(1)
                 .when(call -> call.message() instanceof QuotaCommand.SetQuota));
 
@@ -185,8 +186,8 @@ final class QuotaRoutesTest extends TenantsFixture {
     @Test
     void theSurveyGoesOnAfterAFailingQuota() {
         QuotaLimits limits = new QuotaLimits(new Quantity(100, 100), 100, 50, QuotaLimits.Authority.OPERATOR);
-        group.tell(new QuotaCommand.SetQuota(new QuotaHolder.OfTenant("mall"), limits));
-        group.tell(new QuotaCommand.SetQuota(new QuotaHolder.OfTenant("campus"), limits));
+        group.execute(new QuotaCommand.SetQuota(new QuotaHolder.OfTenant("mall"), limits));
+        group.execute(new QuotaCommand.SetQuota(new QuotaHolder.OfTenant("campus"), limits));
         group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE))
                 .times(1)
                 .when(MetadataCall::isCommand));

@@ -83,7 +83,7 @@ class RepairOperationsTest extends AdminFixture {
         ExtentSlice standIn = new ExtentSlice(
                         ExtentId.create(now, random), new VolumeId(1), GroupId.ONLY_BUCKETS, 5, 0, 5)
                 .asStandInFor(VolumeKind.of(new ProtectionScheme.ErasureCoded(4, 2)));
-        group.tell(
+        group.execute(
                 GroupId.ONLY_BUCKETS,
                 new ObjectCommand.PutObject(
                         MetadataService.ref(bucket, bucket.partitions().getFirst()),

@@ -29,7 +29,7 @@ final class ResidencyTest extends AdminFixture {
     void create() throws Exception {
         ProtectionScheme one = new ProtectionScheme.Replicated(1);
         for (String sites : List.of("bonn", "bonn,oslo")) {
-            group.tell(new ProtectionCommand.CreatePolicy(
+            group.execute(new ProtectionCommand.CreatePolicy(
                     new ProtectionPolicy(sites.replace(',', '-'), one, one, 0, null, Sites.parse(sites))));
         }
         for (String name : List.of("records", "near", "anywhere")) {

@@ -142,7 +142,7 @@ final class RestartRoutesTest extends AdminFixture {
     private ProtectionScheme useCodeThatNeedsEveryHost() {
         scheme = "ec-2+1";
         ProtectionScheme copies = ProtectionScheme.parse("replica-2");
-        group.tell(new ProtectionCommand.CreatePolicy(
+        group.execute(new ProtectionCommand.CreatePolicy(
                 new ProtectionPolicy("coded", ProtectionScheme.parse(scheme), copies, 1000, null)));
         return copies;
     }

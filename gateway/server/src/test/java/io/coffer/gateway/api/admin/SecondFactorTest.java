@@ -7,7 +7,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.suite.Suite;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.FakeExchange;
@@ -61,12 +61,12 @@ final class SecondFactorTest extends FactorFixture {
     void aBrowserPassesByEnrollingOrByALaterCode() {
         signIn("'accessKey':'ROOT','secretKey':'root-secret'");
         String before = cookie;
-        Seed device = propose("");
+        TotpSecret device = propose("");
         keepCookie(send(enable("", device)));
         assertThat(hasPassed()).isTrue();
         cookie = before;
         assertThat(hasPassed()).isFalse();
-        refused(send("POST session/second-factor " + only(device.code(now / Seed.STEP_MILLIS))), 403, WRONG);
+        refused(send("POST session/second-factor " + only(device.code(now / TotpSecret.STEP_MILLIS))), 403, WRONG);
         keepCookie(send("POST session/second-factor " + only(next(device))));
         assertThat(hasPassed()).isTrue();
     }
@@ -74,7 +74,7 @@ final class SecondFactorTest extends FactorFixture {
     @Test
     @Tag(Suite.CI)
     void aPassedSessionIsNoFreshCode() throws RequestException {
-        Seed second = propose("");
+        TotpSecret second = propose("");
         List<String> changes = List.of(enable("", second), "POST second-factor/recovery-codes", "DELETE second-factor");
         changes.forEach(change -> refused(send(change), 403, NEEDED));
         require(true);
@@ -102,7 +102,7 @@ final class SecondFactorTest extends FactorFixture {
     @Test
     void anApprovalHoldsForOneSeedAndAnyOfItsCodes() throws RequestException {
         Key bob = user("root", "bob", "full");
-        Seed ofBob = propose("?user=bob");
+        TotpSecret ofBob = propose("?user=bob");
         assertThat(call(enable("?user=bob", ofBob)).hasNonNull("session")).isFalse();
         List<Key> approvers = List.of(
                 passed,
@@ -115,7 +115,7 @@ final class SecondFactorTest extends FactorFixture {
         identities.safeguards().replace(identities.safeguards().rule(), new SafeguardRule(true, true, true, 0), "test");
         refused(send("DELETE second-factor?user=ann"), 403, NEEDED);
         approve(send(enable("", propose(""))), approvers);
-        Seed other = propose("");
+        TotpSecret other = propose("");
         approve(send(enable("", other)), approvers);
         assertThat(call(enable("", other)).get("recoveryCodes")).hasSize(10);
         use(passed);
@@ -140,7 +140,7 @@ final class SecondFactorTest extends FactorFixture {
         letRequestsMature();
         assertThat(signIn(ANN + ",'lostDevice':true").status()).isEqualTo(200);
         assertThat(hasPassed()).isFalse();
-        Seed device = propose("");
+        TotpSecret device = propose("");
         refused(send(enable("", device)), 403, APPROVAL);
         letRequestsMature();
         keepCookie(send(enable("", device)));
@@ -168,7 +168,7 @@ final class SecondFactorTest extends FactorFixture {
     void iamAssignsADeviceToOneHolder() throws RequestException {
         String create = "CreateVirtualMFADevice&VirtualMFADeviceName=phone";
         FakeExchange made = iam(ROOT_KEY, create);
-        Seed device = new Seed(
+        TotpSecret device = new TotpSecret(
                 new String(Base64.getDecoder().decode(element(made, "Base32StringSeed")), StandardCharsets.US_ASCII));
         String serial = "&SerialNumber=" + element(made, "SerialNumber");
         String enable = "EnableMFADevice" + serial + "&AuthenticationCode1=" + next(device) + "&AuthenticationCode2="

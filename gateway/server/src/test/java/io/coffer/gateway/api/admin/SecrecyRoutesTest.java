@@ -57,7 +57,7 @@ final class SecrecyRoutesTest extends AdminFixture {
     private final Set<NodeId> silent = new HashSet<>();
     private final List<Volume> volumes = new ArrayList<>();
 
-    private final Secrecy recorder = new Secrecy(new Secrecy.Parts(
+    private final Secrecy recorder = new Secrecy(new Secrecy.Dependencies(
             metadata,
             masterKeys,
             Wiring.find(gateway, Tiers.class).classes(),
@@ -110,7 +110,7 @@ final class SecrecyRoutesTest extends AdminFixture {
 
     private void remove(DiskId id) throws Exception {
         disks.remove(id);
-        group.tell(new NodeCommand.RemoveDisk(id));
+        group.execute(new NodeCommand.RemoveDisk(id));
         directories.remove(id);
         record();
     }
@@ -245,7 +245,7 @@ final class SecrecyRoutesTest extends AdminFixture {
 
         remove(successor);
         refused(run("GET", "/v1/disks/%2Fa/returnable", ""), 400, "InvalidArgument");
-        group.tell(new NodeCommand.RemoveNode(DATA.id()));
+        group.execute(new NodeCommand.RemoveNode(DATA.id()));
         assertThat(verdict("DEAD")).isEqualTo("YES [] NONE");
     }
 
@@ -383,7 +383,7 @@ final class SecrecyRoutesTest extends AdminFixture {
         PlaintextWalk walk = group.ask(GroupId.ONLY_BUCKETS, new PlaintextQuery.ListPlaintextWalks(null, 1))
                 .walks()
                 .getFirst();
-        group.tell(
+        group.execute(
                 GroupId.ONLY_BUCKETS,
                 new PlaintextCommand.AdvancePlaintextWalk(
                         bucket.id(), "", walk.sequence(), walk.position(), false, 0, "it lacks room"));

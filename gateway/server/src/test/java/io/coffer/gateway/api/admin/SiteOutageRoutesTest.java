@@ -66,7 +66,7 @@ final class SiteOutageRoutesTest extends AdminFixture {
     private void set(Node.State state, int... hosts) {
         Arrays.stream(hosts)
                 .forEach(host ->
-                        group.tell(new NodeCommand.SetNodeState(member(host).node(), state)));
+                        group.execute(new NodeCommand.SetNodeState(member(host).node(), state)));
     }
 
     @Test

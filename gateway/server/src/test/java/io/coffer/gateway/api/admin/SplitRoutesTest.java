@@ -97,7 +97,7 @@ final class SplitRoutesTest extends TenantsFixture {
         refused(split("n"), 409, "CutUnderWay");
         assertThat(partitions("rows", "bytes", "nextCut", "obstacle")).containsExactly("3|30|m|");
         assertThat(groups()).contains("1|1|COUNTING");
-        group.tell(FIRST, new SplitCommand.CountCut(1000));
+        group.execute(FIRST, new SplitCommand.CountCut(1000));
         assertThat(groups()).contains("1|1|WAITING");
 
         Fork fork = group.splits().pauseForCut("data", "m");
@@ -225,7 +225,7 @@ final class SplitRoutesTest extends TenantsFixture {
         use(key("'account':'lab'"));
         assertThat(automaticCuts("new")).isEqualTo("UNTIL_RENAME");
 
-        group.tell(
+        group.execute(
                 FIRST,
                 new ObjectCommand.RenameObject(
                         MetadataService.ref(bucket, bucket.partitions().getFirst()),

@@ -39,7 +39,7 @@ final class StatementsAndExportsTest extends TenantsFixture {
 
     private void store(String account, String bucket, String policy, long bytes) {
         BucketId id = group.given().bucket(bucket, idOf(account)).id();
-        group.tell(new UsageCommand.RecordSizes(now, policy, List.of(new BucketSize(id, new Quantity(bytes, 1)))));
+        group.execute(new UsageCommand.RecordSizes(now, policy, List.of(new BucketSize(id, new Quantity(bytes, 1)))));
     }
 
     private void count(String account, Traffic traffic) {
@@ -47,7 +47,7 @@ final class StatementsAndExportsTest extends TenantsFixture {
     }
 
     private void record(List<TrafficEntry> entries) {
-        group.tell(new UsageCommand.RecordTraffic(1, ++sequence, now, entries));
+        group.execute(new UsageCommand.RecordTraffic(1, ++sequence, now, entries));
     }
 
     private JsonNode ofCampus(String month) {

@@ -63,14 +63,14 @@ abstract class UsageFixture extends TenantsFixture {
 
     void delete(Bucket bucket) {
         Partition partition = bucket.partitions().getFirst();
-        group.tell(
+        group.execute(
                 partition.group(),
                 new ObjectCommand.DeleteObject(
                         MetadataService.ref(bucket, partition),
                         TestGroup.target("k", null),
                         bucket.versioning(),
                         bucket.owner()));
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
-        group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.FinishBucketDeletion(bucket.id()));
     }
 }

@@ -211,7 +211,7 @@ final class UsageRecordsTest extends UsageFixture {
 
     @Test
     void byteHoursMayExceedALong() throws Exception {
-        group.tell(new UsageCommand.RecordSizes(
+        group.execute(new UsageCommand.RecordSizes(
                 now,
                 "p",
                 List.of(new BucketSize(bucket("huge", "lab", 1).id(), new Quantity(1_000_000_000_000_000_000L, 1)))));

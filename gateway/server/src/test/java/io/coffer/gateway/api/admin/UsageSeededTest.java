@@ -138,11 +138,11 @@ final class UsageSeededTest extends UsageFixture {
             }
             case 3 -> {
                 some.policy = "replica-" + dice.nextInt(2, 4);
-                group.tell(new ConversionCommand.ConvertBucket(some.bucket.id(), some.policy));
+                group.execute(new ConversionCommand.ConvertBucket(some.bucket.id(), some.policy));
             }
             case 4 -> {
                 String tenant = List.of("campus", "mall", "").get(dice.nextInt(3));
-                group.tell(new IdentityCommand.SetAccountTenant(some.bucket.owner(), tenant));
+                group.execute(new IdentityCommand.SetAccountTenant(some.bucket.owner(), tenant));
                 tenants.put(some.account, tenant);
             }
             case 5 -> {

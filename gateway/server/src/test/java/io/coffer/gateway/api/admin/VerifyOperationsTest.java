@@ -28,7 +28,7 @@ class VerifyOperationsTest extends AdminFixture {
         for (int i = 0; i < 7; i++) {
             nowhere.add(new ExtentSlice(ExtentId.create(now, random), new VolumeId(9), GroupId.ONLY_BUCKETS, 5, 0, 5));
         }
-        group.tell(
+        group.execute(
                 GroupId.ONLY_BUCKETS,
                 new ObjectCommand.PutObject(
                         MetadataService.ref(bucket, bucket.partitions().getFirst()),

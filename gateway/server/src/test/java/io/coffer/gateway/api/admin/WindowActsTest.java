@@ -44,7 +44,7 @@ final class WindowActsTest extends ActsFixture {
 
     private long keptVersions() {
         passMinutes(1);
-        group.tell(GroupId.ONLY_BUCKETS, new ReclaimCommand.ReleaseParts(100));
+        group.execute(GroupId.ONLY_BUCKETS, new ReclaimCommand.ReleaseParts(100));
         return call("GET buckets/backups/window").path("keptVersions").asLong();
     }
 
@@ -114,11 +114,11 @@ final class WindowActsTest extends ActsFixture {
         s3Done("DELETE /backups/key");
         s3Done("DELETE /backups");
         needsApproval(Act.PURGE_WINDOW, PURGE + " {'until':'" + alive + "'}");
-        group.tell(new WindowCommand.AdvanceWindow(id));
+        group.execute(new WindowCommand.AdvanceWindow(id));
         assertThat(keptVersions()).isOne();
 
         needsApproval(Act.PURGE_WINDOW, PURGE);
-        group.tell(new WindowCommand.AdvanceWindow(id));
+        group.execute(new WindowCommand.AdvanceWindow(id));
         assertThat(all("deleted-buckets", "name")).isEmpty();
     }
 
@@ -177,7 +177,7 @@ final class WindowActsTest extends ActsFixture {
 
         call("PUT buckets/backups/window {'length':'1h'}");
         passMinutes(600);
-        group.tell(new WindowCommand.AdvanceWindow(group.bucket("backups").id()));
+        group.execute(new WindowCommand.AdvanceWindow(group.bucket("backups").id()));
 
         assertThat(group.bucket("backups").window().lengthMillis())
                 .isEqualTo(Duration.ofHours(9).toMillis());

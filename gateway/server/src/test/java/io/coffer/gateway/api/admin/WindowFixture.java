@@ -75,7 +75,7 @@ abstract class WindowFixture extends UsageFixture {
     void deleteByForce() throws Exception {
         bucketService.purge(backups);
         for (Partition partition : backups.partitions()) {
-            group.tell(
+            group.execute(
                     partition.group(),
                     new ObjectCommand.PurgePartition(
                             backups.id(),
@@ -84,7 +84,7 @@ abstract class WindowFixture extends UsageFixture {
                             1000,
                             bucketService.purges().getFirst().begunMillis()));
         }
-        group.tell(new BucketCommand.FinishBucketDeletion(backups.id()));
+        group.execute(new BucketCommand.FinishBucketDeletion(backups.id()));
     }
 
     void runJobs() throws Exception {

@@ -62,7 +62,7 @@ final class RestoreStatusTest {
         FakeExchange put =
                 owner.ok("PUT", "/films/" + key, "content", "x-amz-meta-secret", "a", "x-amz-tagging", "b=c");
         VersionId version = ((VersionSelector.Exact) parse(put)).version();
-        store.metadata.tell(
+        store.metadata.execute(
                 partition.group(),
                 new TierCommand.SetClasses(ref, List.of(new ClassChange(key, version, 0, ARCHIVE, "GLACIER"))));
     }
@@ -85,7 +85,7 @@ final class RestoreStatusTest {
                 .ask(partition.group(), new TierQuery.ListRestores(null, 1000))
                 .restores()) {
             VersionRestore done = pending.until(Instant.parse(EXPIRY).toEpochMilli());
-            store.metadata.tell(partition.group(), new TierCommand.FinishRestore(ref, done));
+            store.metadata.execute(partition.group(), new TierCommand.FinishRestore(ref, done));
         }
     }
 

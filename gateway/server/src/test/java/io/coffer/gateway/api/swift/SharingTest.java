@@ -90,7 +90,7 @@ class SharingTest extends SwiftFixture {
     void aReplicatedManifestIsJoinedButNotForALinkUntilItIsWrittenHere() {
         Bucket box = store.metadata.bucket("box");
         Partition partition = box.partitions().getFirst();
-        store.metadata.tell(
+        store.metadata.execute(
                 partition.group(),
                 new ObjectCommand.PutObject(
                         MetadataService.ref(box, partition),

@@ -277,7 +277,7 @@ class SwiftTest extends SwiftFixture {
         reader.expect(403, "PUT", "/new", "");
         reader.expect(403, "GET", "", "");
 
-        store.metadata.tell(new AccountCommand.SetAccessKeyEnabled(key.key().accessKey(), false));
+        store.metadata.execute(new AccountCommand.SetAccessKeyEnabled(key.key().accessKey(), false));
         store.pass(Duration.ofSeconds(2));
         reader.expect(401, "GET", "/box/o", "");
         new Sender("", "")

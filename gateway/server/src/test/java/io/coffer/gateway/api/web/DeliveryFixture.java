@@ -111,7 +111,7 @@ abstract class DeliveryFixture {
                         new ConsoleSettings(),
                         new LockSettings(),
                         Gateway.Patience.DEFAULT),
-                new Gateway.Parts(
+                new Gateway.Dependencies(
                         group,
                         _ -> Optional.empty(),
                         (_, _, _) -> {},

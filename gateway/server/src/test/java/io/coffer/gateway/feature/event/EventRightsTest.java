@@ -234,13 +234,13 @@ class EventRightsTest {
             requests.run();
 
             new DeliveryTurn(
-                            new DeliveryTurn.Parts(
+                            new DeliveryTurn.Dependencies(
                                     site.metadata(),
                                     events.targets(),
                                     new EventRights(site.subscriptions(), site.rights()),
                                     connections,
                                     new EventCounts(),
-                                    new LaneMarks(),
+                                    new ShardMarks(),
                                     threads),
                             new Turn(
                                     site.metadata(),

@@ -292,7 +292,7 @@ final class AbandonmentsTest extends RecoveryFixture {
                 ObjectAttributes.EMPTY,
                 0,
                 origin);
-        gateways.metadata.tell(
+        gateways.metadata.execute(
                 partition.group(),
                 new ReplicaCommand.PutReplica(
                         MetadataService.ref(bucket, partition), marker, null, false, false, false));
@@ -387,7 +387,7 @@ final class AbandonmentsTest extends RecoveryFixture {
                 ObjectAttributes.EMPTY,
                 0,
                 origin);
-        gateways.metadata.tell(
+        gateways.metadata.execute(
                 partition.group(),
                 new ReplicaCommand.PutReplica(
                         MetadataService.ref(bucket, partition),

@@ -143,15 +143,15 @@ abstract class RecoveryFixture {
     /** Deletes the bucket by force, and returns its name as a deleted bucket. */
     String purge() {
         Bucket bucket = gateways.metadata.bucket("data");
-        gateways.metadata.tell(new BucketCommand.BeginPurge(bucket.id()));
+        gateways.metadata.execute(new BucketCommand.BeginPurge(bucket.id()));
         bucket.partitions().forEach(partition -> purge(bucket, partition));
-        gateways.metadata.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
+        gateways.metadata.execute(new BucketCommand.FinishBucketDeletion(bucket.id()));
         moment();
         return bucket.asDeleted().name();
     }
 
     void purge(Bucket bucket, Partition partition) {
-        gateways.metadata.tell(
+        gateways.metadata.execute(
                 partition.group(),
                 new ObjectCommand.PurgePartition(bucket.id(), partition.id(), ByteBuffer.allocate(0), 100, 0));
     }
@@ -159,7 +159,7 @@ abstract class RecoveryFixture {
     /** Lets days pass on the lock clock, and ends all that is due. */
     void passDays(int days) {
         gateways.pass(Duration.ofDays(days));
-        gateways.metadata.tell(
+        gateways.metadata.execute(
                 new WindowCommand.AdvanceWindow(gateways.metadata.bucket("data").id()));
     }
 

@@ -402,7 +402,7 @@ final class RollbacksTest extends RecoveryFixture {
                 .ask(partition.group(), new ObjectQuery.GetObject(ref, "a", VersionSelector.LATEST, ByteSelection.NONE))
                 .version()
                 .version();
-        gateways.metadata.tell(
+        gateways.metadata.execute(
                 partition.group(),
                 new ObjectCommand.DeleteObject(ref, DeleteTarget.newest("a", id), bucket.versioning(), bucket.owner()));
 

@@ -140,7 +140,7 @@ class ReplicationRightsTest {
         ruleOf("ann");
         write();
         ProtectionScheme one = new ProtectionScheme.Replicated(1);
-        store.metadata.tell(new ProtectionCommand.CreatePolicy(
+        store.metadata.execute(new ProtectionCommand.CreatePolicy(
                 new ProtectionPolicy("home", one, one, 0, null, Sites.parse("bonn"))));
         OwnSite site = replications.site();
         Bucket source = store.metadata.bucket("source");

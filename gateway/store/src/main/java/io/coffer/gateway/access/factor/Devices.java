@@ -94,10 +94,10 @@ public final class Devices {
 
     /** Makes a device, but does not store it. */
     public Device create(String serial) throws RequestException {
-        return create(serial, Seed.random(random));
+        return create(serial, TotpSecret.random(random));
     }
 
-    public Device create(String serial, Seed seed) throws RequestException {
+    public Device create(String serial, TotpSecret seed) throws RequestException {
         ByteBuffer sealed = sealer.seal(serial, seed.base32().getBytes(StandardCharsets.US_ASCII));
         return new Device(
                 serial,
@@ -110,10 +110,10 @@ public final class Devices {
                 Device.Use.NONE);
     }
 
-    public Seed seed(Device device) {
+    public TotpSecret seed(Device device) {
         try {
             ByteBuffer sealed = ByteBuffer.wrap(Base64.getDecoder().decode(device.sealedSeed()));
-            return new Seed(new String(sealer.open(device.serial(), sealed), StandardCharsets.US_ASCII));
+            return new TotpSecret(new String(sealer.open(device.serial(), sealed), StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(device.serial() + " was sealed with another cluster key", e);
         }
@@ -171,7 +171,7 @@ public final class Devices {
 
     /** Each has 100 random bits, so it needs neither a slow hash nor a limit on tries. */
     public List<String> newRecoveryCodes() {
-        return Stream.generate(() -> Seed.random(random)
+        return Stream.generate(() -> TotpSecret.random(random)
                         .base32()
                         .toLowerCase(Locale.ROOT)
                         .replaceFirst("(.{5})(.{5})(.{5})(.{5}).*", "$1-$2-$3-$4"))
@@ -239,7 +239,7 @@ public final class Devices {
 
     /** Learns from two consecutive codes how far the device's clock is off. */
     public void resync(String holder, List<String> codes) throws RequestException {
-        long now = clock.millis() / Seed.STEP_MILLIS;
+        long now = clock.millis() / TotpSecret.STEP_MILLIS;
         attempt(
                 holder,
                 Slot.ACTIVE,
@@ -255,7 +255,7 @@ public final class Devices {
 
     private Optional<Device> match(Device device, List<String> codes) {
         Device.Use use = device.use();
-        long now = clock.millis() / Seed.STEP_MILLIS + use.drift();
+        long now = clock.millis() / TotpSecret.STEP_MILLIS + use.drift();
         return seed(device).find(codes, Math.max(now - codes.size(), use.step() + 1), now + 1).stream()
                 .mapToObj(step -> device.accepted(step, use.drift()))
                 .findAny();

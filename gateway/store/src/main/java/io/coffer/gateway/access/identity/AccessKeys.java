@@ -189,7 +189,7 @@ public final class AccessKeys {
         store.change(() -> {
             AccessKey before = current(key);
             access.acts().ofKey(caller, requireMayChange(caller, before), before, null);
-            store.tell(new IdentityCommand.ReplaceAccessKey(before, null, 0, 0));
+            store.submit(new IdentityCommand.ReplaceAccessKey(before, null, 0, 0));
             return before;
         });
     }
@@ -218,7 +218,7 @@ public final class AccessKeys {
 
     private Reply reseal(String accessKey, Resealer resealer) throws RefusedException, RequestException {
         for (AccessKey stored : store.ask(new IdentityQuery.GetKey(accessKey)).keys()) {
-            store.tell(new IdentityCommand.ReplaceAccessKey(stored, resealed(stored, resealer), 0, 0));
+            store.submit(new IdentityCommand.ReplaceAccessKey(stored, resealed(stored, resealer), 0, 0));
         }
         return Reply.DONE;
     }
@@ -243,7 +243,7 @@ public final class AccessKeys {
                 requireOffered(rules, before, after);
             }
             access.acts().ofKey(caller, owner, before, after);
-            store.tell(new IdentityCommand.ReplaceAccessKey(
+            store.submit(new IdentityCommand.ReplaceAccessKey(
                     before, after, rules.get(Switch.MAX_ACTIVE_KEYS), maxKeys(caller, after, rules)));
         }
         return after;

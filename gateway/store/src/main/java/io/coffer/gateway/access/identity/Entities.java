@@ -273,7 +273,7 @@ public final class Entities {
         if (before == null || !before.arn().equals(after.arn())) {
             handOverName(before, after);
         }
-        store.tell(new IdentityCommand.PutEntity(after));
+        store.submit(new IdentityCommand.PutEntity(after));
         if (before != null && !before.arn().equals(after.arn())) {
             principals.release(before, true);
         }
@@ -333,7 +333,7 @@ public final class Entities {
             if (!withAccount) {
                 principals.release(stored, false);
             }
-            store.tell(
+            store.submit(
                     new IdentityCommand.DeleteEntity(stored.id(), stored.info().revision(), withAll));
             return stored;
         });

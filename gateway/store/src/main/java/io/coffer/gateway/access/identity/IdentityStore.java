@@ -66,7 +66,7 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
         return found;
     }
 
-    void tell(IdentityCommand command) throws RefusedException, RequestException {
+    void submit(IdentityCommand command) throws RefusedException, RequestException {
         metadata.submit(command);
     }
 
@@ -88,7 +88,7 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
 
     void change(IdentityCommand command) throws RequestException {
         change(() -> {
-            tell(command);
+            submit(command);
             return Reply.DONE;
         });
     }

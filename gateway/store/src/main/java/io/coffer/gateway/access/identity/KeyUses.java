@@ -69,7 +69,7 @@ public final class KeyUses {
         try {
             for (int at = 0; at < uses.size(); at += BATCH) {
                 List<KeyUse> batch = uses.subList(at, Math.min(uses.size(), at + BATCH));
-                store.tell(new IdentityCommand.NoteKeyUses(batch));
+                store.submit(new IdentityCommand.NoteKeyUses(batch));
                 batch.forEach(use -> waiting.remove(use.accessKey(), use));
             }
         } catch (RefusedException | RequestException e) {

@@ -36,7 +36,7 @@ public final class ActCheck {
     private static final int FIRST_SERVER_ERROR = 500;
 
     private final Safeguards safeguards;
-    private final Safeguards.Parts parts;
+    private final Safeguards.Dependencies dependencies;
     private final Identity sender;
     private @Nullable GuardedCall call;
     private final Set<Act> entered = EnumSet.noneOf(Act.class);
@@ -45,9 +45,9 @@ public final class ActCheck {
     private boolean passed;
     private OptionalLong askedMillis = OptionalLong.empty();
 
-    ActCheck(Safeguards safeguards, Safeguards.Parts parts, Identity sender, @Nullable GuardedCall call) {
+    ActCheck(Safeguards safeguards, Safeguards.Dependencies dependencies, Identity sender, @Nullable GuardedCall call) {
         this.safeguards = safeguards;
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.sender = sender;
         this.call = call;
     }
@@ -88,7 +88,7 @@ public final class ActCheck {
                             subject,
                             sender.principal().arn(),
                             approval,
-                            parts.clock().millis()));
+                            dependencies.clock().millis()));
         }
     }
 
@@ -119,7 +119,7 @@ public final class ActCheck {
         }
         String origin = signed.standing().lineage().accessKey();
         return AccessKey.looksLikeHostKey(origin)
-                && parts.metadata().read(new IdentityQuery.GetKey(origin)).keys().stream()
+                && dependencies.metadata().read(new IdentityQuery.GetKey(origin)).keys().stream()
                         .anyMatch(AccessKey::isHostKey);
     }
 
@@ -202,7 +202,7 @@ public final class ActCheck {
                         List.of(actor.id(), act, subject, ids, known.api(), known.operation(), arguments.exact()))
                 .array();
         String fingerprint = HexFormat.of()
-                .formatHex(Hmacs.sign(Hmacs.SHA_256, parts.sealer().derive("approval"), exact), 0, 16);
+                .formatHex(Hmacs.sign(Hmacs.SHA_256, dependencies.sealer().derive("approval"), exact), 0, 16);
         Account account = signed.account();
         String room = account.tenant().isEmpty() ? account.id().value() : account.tenant() + ':';
         Approval.Asked asked = new Approval.Asked(
@@ -214,7 +214,7 @@ public final class ActCheck {
                 actor,
                 signed.standing().lineage().accessKey(),
                 known.request().peer().address().getHostString(),
-                parts.clock().millis(),
+                dependencies.clock().millis(),
                 owner == null ? null : owner.value(),
                 room);
         Approvals.Listed found = safeguards
@@ -232,7 +232,7 @@ public final class ActCheck {
         AuditEvent.Builder event = AuditEvent.begin(
                         known.api(),
                         callId(),
-                        parts.clock().millis(),
+                        dependencies.clock().millis(),
                         known.request().peer().address())
                 .by(sender)
                 .operation(operation)
@@ -241,7 +241,7 @@ public final class ActCheck {
                 .detail("act", request.asked().act())
                 .detail("call", known.operation());
         request.asked().arguments().forEach((name, value) -> event.detail("arguments." + name, value));
-        parts.audit().record(event.succeeded(200));
+        dependencies.audit().record(event.succeeded(200));
     }
 
     private static RequestException waiting(Approvals.Listed found) {

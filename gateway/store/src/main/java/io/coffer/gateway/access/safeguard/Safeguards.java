@@ -26,14 +26,14 @@ public final class Safeguards {
     /** The age up to which the key of a host proves that its holder is on the host now. */
     private static final Duration FRESH_HOST_KEY = Duration.ofMinutes(15);
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final JsonValue<SafeguardRule> stored;
     private final Recent<String, SafeguardRule> recent;
     private final Approvals approvals;
     private final Weakenings weakenings;
 
     /** @param rescueKey the id of the root's key that this host's configuration exempts; empty for none */
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             Sealer sealer,
             AuditLog audit,
@@ -41,13 +41,14 @@ public final class Safeguards {
             InstantSource clock,
             SecureRandom random) {}
 
-    public Safeguards(Parts parts) {
-        this.parts = parts;
-        this.stored = new JsonValue<>(parts.metadata, ValueNames.SAFEGUARDS, SafeguardRule.class, SafeguardRule.OFF);
-        this.recent = new Recent<>(parts.clock);
-        this.approvals = new Approvals(parts.metadata, parts.clock, parts.random);
-        this.weakenings = new Weakenings(parts.metadata, parts.clock);
-        if (!parts.rescueKey.isEmpty()) {
+    public Safeguards(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.stored =
+                new JsonValue<>(dependencies.metadata, ValueNames.SAFEGUARDS, SafeguardRule.class, SafeguardRule.OFF);
+        this.recent = new Recent<>(dependencies.clock);
+        this.approvals = new Approvals(dependencies.metadata, dependencies.clock, dependencies.random);
+        this.weakenings = new Weakenings(dependencies.metadata, dependencies.clock);
+        if (!dependencies.rescueKey.isEmpty()) {
             LOG.warn(
                     "locks.rescue-key is set, so that key needs neither the second factor nor approval here; remove the setting after the rescue");
         }
@@ -78,7 +79,7 @@ public final class Safeguards {
                     Weakenings.APPROVALS_ON,
                     by,
                     "",
-                    parts.clock.millis()));
+                    dependencies.clock.millis()));
             approvals.noteStart();
         }
         try {
@@ -95,8 +96,8 @@ public final class Safeguards {
 
     /** Whether root on this host has exempted the key from the second factor and from approvals. Its acts still raise alarms. */
     public boolean isRescueKey(Identity.Signed who) {
-        return !parts.rescueKey.isEmpty()
-                && who.accessKey().equals(parts.rescueKey)
+        return !dependencies.rescueKey.isEmpty()
+                && who.accessKey().equals(dependencies.rescueKey)
                 && who.principal() instanceof Principal.Root
                 && who.standing().operator() == OperatorRole.FULL;
     }
@@ -106,14 +107,14 @@ public final class Safeguards {
         return sender instanceof Identity.Signed who
                 && who.standing().isHolder()
                 && AccessKey.looksLikeHostKey(who.standing().lineage().accessKey())
-                && parts
+                && dependencies
                         .metadata
                         .read(new IdentityQuery.GetKey(who.standing().lineage().accessKey()))
                         .keys()
                         .stream()
                         .anyMatch(key -> key.isHostKey()
                                 && key.rotation().millis() == 0
-                                && parts.clock.millis() - key.createdMillis() < FRESH_HOST_KEY.toMillis());
+                                && dependencies.clock.millis() - key.createdMillis() < FRESH_HOST_KEY.toMillis());
     }
 
     /** Whether the sender may only read and obtain sessions. This costs nothing unless its credential is an operator's. */
@@ -136,25 +137,25 @@ public final class Safeguards {
 
     /** Announces that wrong codes have paused an operator's device, which keeps its owner from a veto. */
     public void notePause(String holder, String serial) throws RequestException {
-        if (rule().alarms() && new Operators(parts.metadata).include(holder)) {
+        if (rule().alarms() && new Operators(dependencies.metadata).include(holder)) {
             weakenings.add(new Weakenings.Weakening(
                     Work.current().request(),
                     Act.PAUSE_DEVICE,
                     serial,
                     "a holder of its key or password",
                     "",
-                    parts.clock.millis()));
+                    dependencies.clock.millis()));
         }
     }
 
     /** Begins a call that may turn out to be protected. This costs nothing if it is not. */
     public ActCheck begin(GuardedCall call) {
-        return new ActCheck(this, parts, call.request().identity(), call);
+        return new ActCheck(this, dependencies, call.request().identity(), call);
     }
 
     /** Begins a call of a protocol that cannot ask for approval, so its protected acts are refused while approvals are on. */
     public ActCheck beginUnapprovable(Identity sender) {
-        return new ActCheck(this, parts, sender, null);
+        return new ActCheck(this, dependencies, sender, null);
     }
 
     public Approvals approvals() {

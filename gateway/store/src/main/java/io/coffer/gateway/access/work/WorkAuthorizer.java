@@ -41,12 +41,12 @@ import org.jspecify.annotations.Nullable;
 public final class WorkAuthorizer implements WorkRights {
     private static final String DECRYPT = "kms:Decrypt";
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final ResourceFacts resources;
     private final Authors authors;
 
     /** @param signers the keys and sessions that sign S3 requests */
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             ClusterCredentials credentials,
             CredentialSource signers,
@@ -56,10 +56,10 @@ public final class WorkAuthorizer implements WorkRights {
             KeyStore keys,
             InstantSource clock) {}
 
-    public WorkAuthorizer(Parts parts) {
-        this.parts = parts;
-        this.resources = parts.resources();
-        this.authors = new Authors(parts.credentials(), parts.switches(), parts.clock());
+    public WorkAuthorizer(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.resources = dependencies.resources();
+        this.authors = new Authors(dependencies.credentials(), dependencies.switches(), dependencies.clock());
     }
 
     @Override
@@ -85,7 +85,8 @@ public final class WorkAuthorizer implements WorkRights {
     }
 
     private boolean isDeleted(AccountId account) throws RequestException {
-        return parts.metadata()
+        return dependencies
+                .metadata()
                 .readIfPresent(new AccountQuery.GetAccount(account), Refusal.NO_SUCH_ACCOUNT)
                 .isEmpty();
     }
@@ -98,7 +99,8 @@ public final class WorkAuthorizer implements WorkRights {
         Verdict verdict = Evaluator.decide(
                 question,
                 who == null ? Rights.ROOT : who.rights(),
-                BucketPermissions.ofWork(resources, parts.access(), need.bucket(), question.who(), freezing(need)));
+                BucketPermissions.ofWork(
+                        resources, dependencies.access(), need.bucket(), question.who(), freezing(need)));
         if (!verdict.isAllowed()) {
             throw stop(
                     who,
@@ -144,7 +146,7 @@ public final class WorkAuthorizer implements WorkRights {
         if (who == null || account == null || who.rights().isUnlimited()) {
             return;
         }
-        MasterKey key = parts.keys().kept(arn);
+        MasterKey key = dependencies.keys().kept(arn);
         Question question = new Question(
                 who.principal(),
                 DECRYPT,
@@ -177,7 +179,7 @@ public final class WorkAuthorizer implements WorkRights {
 
     private void requireAccepted(Need.OpenRequest open) throws RequestException {
         Request request = open.request();
-        Identity sender = new KnownKeys(parts.signers()).holderNow(request, now());
+        Identity sender = new KnownKeys(dependencies.signers()).holderNow(request, now());
         if (sender == null) {
             throw WorkStop.because("the key or the session of the request is no longer valid");
         }
@@ -187,13 +189,13 @@ public final class WorkAuthorizer implements WorkRights {
                         request.peer(),
                         now())
                 .with(resources.switches(open.bucket()));
-        if (parts.access().ask(new AccessQuestion(again, open.actions(), request.target(), open.bucket(), null))
+        if (dependencies.access().ask(new AccessQuestion(again, open.actions(), request.target(), open.bucket(), null))
                 == null) {
             throw WorkStop.because("the sender of the request has lost a permission");
         }
     }
 
     private long now() {
-        return parts.clock().millis();
+        return dependencies.clock().millis();
     }
 }

@@ -19,9 +19,9 @@ public record Subscriptions(BucketService buckets, BucketDocuments documents) {
     public record Subscribed(List<Subscription> all, ReplicationRules replication) {
         private static final Subscribed NONE = new Subscribed(List.of(), ReplicationRules.NONE);
 
-        /** See {@link Subscription#lane}. */
-        public int lane() {
-            return all.stream().mapToInt(Subscription::lane).max().orElse(0);
+        /** See {@link Subscription#idClass}. */
+        public int idClass() {
+            return all.stream().mapToInt(Subscription::idClass).max().orElse(0);
         }
 
         public Optional<Subscription> find(String consumer) {

@@ -32,11 +32,11 @@ public final class MissingChunks implements RepairRequests {
         Member member = volume.members().get(index);
         ChunkAddress chunk = new ChunkAddress(member.disk(), volume.id(), volume.epoch(), extent, index);
         if (free.tryAcquire()) {
-            Thread.ofVirtual().name("report of a missing chunk").start(() -> tell(member, chunk));
+            Thread.ofVirtual().name("report of a missing chunk").start(() -> sendReport(member, chunk));
         }
     }
 
-    private void tell(Member member, ChunkAddress chunk) {
+    private void sendReport(Member member, ChunkAddress chunk) {
         try {
             var store = stores.of(member.node());
             if (store.isPresent()) {

@@ -116,7 +116,9 @@ public final class MasterKeyRenewal {
     /** The fences also stop uploads in progress, and gateways that have not read the key store since. Both then wrap their data keys again. */
     private void fence(List<MasterKey> keys) throws RequestException {
         keys.forEach(key -> verify(
-                !(key.enabled() && key.awaitsRotation()), "the key %s lacks the version that its fence requires", key.id()));
+                !(key.enabled() && key.awaitsRotation()),
+                "the key %s lacks the version that its fence requires",
+                key.id()));
         Set<GroupId> fenced = new HashSet<>();
         for (List<GroupId> left = groupsExcept(fenced); !left.isEmpty(); left = groupsExcept(fenced)) {
             for (GroupId group : left) {

@@ -175,7 +175,7 @@ public final class ObjectService {
     public ObjectReply resume(
             Bucket bucket, String key, ResumableRead read, ByteSelection.Range range, VersionCheck check)
             throws RequestException {
-        return read.find(new ResumableRead.Parts(metadata, lookup, reader), bucket, key, range, check);
+        return read.find(new ResumableRead.Dependencies(metadata, lookup, reader), bucket, key, range, check);
     }
 
     /** Like {@link #get}, for the metadata alone. */

@@ -23,48 +23,50 @@ public final class ResumableRead {
     private record Begun(BucketId bucket, ObjectVersion version, ReadLease lease) {}
 
     /** The services that a request uses. */
-    record Parts(MetadataService metadata, ObjectLookup lookup, ObjectReader reader) {}
+    record Dependencies(MetadataService metadata, ObjectLookup lookup, ObjectReader reader) {}
 
     private @Nullable Begun begun;
 
-    synchronized ObjectReply find(Parts parts, Bucket bucket, String key, ByteSelection.Range range, VersionCheck check)
+    synchronized ObjectReply find(
+            Dependencies dependencies, Bucket bucket, String key, ByteSelection.Range range, VersionCheck check)
             throws RequestException {
         Begun known = begun;
         if (known == null || !known.bucket().equals(bucket.id())) {
-            ObjectReply first = parts.lookup().checked(bucket, key, VersionSelector.LATEST, range, check);
+            ObjectReply first = dependencies.lookup().checked(bucket, key, VersionSelector.LATEST, range, check);
             // A bucket that is created again has another id, and nothing of the download.
             if (known == null) {
-                follow(parts, bucket, first.version());
+                follow(dependencies, bucket, first.version());
             }
             return first;
         }
         try {
-            ObjectReply latest = latest(parts, bucket, key, range);
+            ObjectReply latest = latest(dependencies, bucket, key, range);
             // The request was authorised for the object that has the key now.
             check.require(latest == null ? known.version() : latest.version());
             if (latest != null && latest.version().etag().equals(known.version().etag())) {
-                follow(parts, bucket, latest.version());
+                follow(dependencies, bucket, latest.version());
                 return latest;
             }
             known.lease().noteProgress();
-            return former(parts, bucket, known.version(), range);
+            return former(dependencies, bucket, known.version(), range);
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, VersionSelector.LATEST);
         }
     }
 
     /** The bytes of a version that is still in an adopted store cannot be kept. */
-    private void follow(Parts parts, Bucket bucket, ObjectVersion version) {
+    private void follow(Dependencies dependencies, Bucket bucket, ObjectVersion version) {
         begun = version.provenance().absent()
                 ? null
-                : new Begun(bucket.id(), version, parts.reader().lease(bucket, List.of(version)));
+                : new Begun(bucket.id(), version, dependencies.reader().lease(bucket, List.of(version)));
     }
 
     /** Null if the key is deleted. */
-    private static @Nullable ObjectReply latest(Parts parts, Bucket bucket, String key, ByteSelection.Range range)
+    private static @Nullable ObjectReply latest(
+            Dependencies dependencies, Bucket bucket, String key, ByteSelection.Range range)
             throws RefusedException, RequestException {
         try {
-            ObjectReply reply = parts.lookup().locate(bucket, key, VersionSelector.LATEST, range);
+            ObjectReply reply = dependencies.lookup().locate(bucket, key, VersionSelector.LATEST, range);
             return reply.version().deleteMarker() ? null : reply;
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_KEY) {
@@ -75,12 +77,14 @@ public final class ResumableRead {
     }
 
     /** NO_SUCH_KEY if the bytes are gone. */
-    private static ObjectReply former(Parts parts, Bucket bucket, ObjectVersion version, ByteSelection.Range range)
+    private static ObjectReply former(
+            Dependencies dependencies, Bucket bucket, ObjectVersion version, ByteSelection.Range range)
             throws RefusedException, RequestException {
         String key = version.key();
         long offset = Math.min(range.offset(), version.size());
         long length = Math.min(range.length(), version.size() - offset);
-        List<DataRun> runs = parts.metadata()
+        List<DataRun> runs = dependencies
+                .metadata()
                 .query(
                         bucket,
                         key,

@@ -97,12 +97,15 @@ public final class VersionChanges {
                     true);
         }
         boolean pinned = asked instanceof VersionSelector.Latest && !target.equals(asked);
-        ExpectedAttributes expected = conditions.expected() != null && metadata.hasReached(KnownVersions.RELEASE_0_6) ? conditions.expected() : null;
+        ExpectedAttributes expected = conditions.expected() != null && metadata.hasReached(KnownVersions.RELEASE_0_6)
+                ? conditions.expected()
+                : null;
         try {
             return metadata.submit(
                     bucket,
                     key,
-                    partition -> new ObjectCommand.ChangeVersion(partition, key, target, change, pinned, conditions.keepsHolds(), expected));
+                    partition -> new ObjectCommand.ChangeVersion(
+                            partition, key, target, change, pinned, conditions.keepsHolds(), expected));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.PRECONDITION_FAILED && expected != null) {
                 throw ExpectedRevision.ANY.refusal();

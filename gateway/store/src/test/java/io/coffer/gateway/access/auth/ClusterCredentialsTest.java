@@ -65,7 +65,7 @@ final class ClusterCredentialsTest {
     @BeforeEach
     void createKey() {
         group.given().account(AuthFixture.ACCOUNT);
-        group.tell(new AccountCommand.CreateAccessKey(
+        group.execute(new AccountCommand.CreateAccessKey(
                 "A", AuthFixture.ACCOUNT.id(), sealer.seal("A", Secret.of("sesame")), ""));
     }
 
@@ -138,7 +138,7 @@ final class ClusterCredentialsTest {
     @Test
     void aDisabledKeyIsNoticedInLessThanTwoSeconds() throws Exception {
         assertThat(credentials.find("A").orElseThrow().enabled()).isTrue();
-        group.tell(new AccountCommand.SetAccessKeyEnabled("A", false));
+        group.execute(new AccountCommand.SetAccessKeyEnabled("A", false));
         now += ClusterCredentials.MAX_AGE_MILLIS;
         assertThat(credentials.find("A").orElseThrow().enabled()).isFalse();
         assertThat(ClusterCredentials.MAX_AGE_MILLIS).isLessThan(2000);
@@ -150,7 +150,7 @@ final class ClusterCredentialsTest {
     void aChangeOfAWatchedKeyAppliesWithinTwoSecondsEvenIfTheWatchStops(boolean watchGoesOn) throws Exception {
         for (boolean enabled : new boolean[] {false, true}) {
             useFor(4000, true);
-            group.tell(new AccountCommand.SetAccessKeyEnabled("A", enabled));
+            group.execute(new AccountCommand.SetAccessKeyEnabled("A", enabled));
             useFor(2000, watchGoesOn);
             assertThat(credentials.find("A").orElseThrow().enabled()).isEqualTo(enabled);
         }
@@ -170,7 +170,7 @@ final class ClusterCredentialsTest {
     @Test
     void aClockThatWasSetBackDoesntKeepAKeyAlive() throws Exception {
         credentials.find("A");
-        group.tell(new AccountCommand.SetAccessKeyEnabled("A", false));
+        group.execute(new AccountCommand.SetAccessKeyEnabled("A", false));
         now -= 3_600_000;
         assertThat(credentials.find("A").orElseThrow().enabled()).isFalse();
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two gateways check the codes of the device in RFC 6238. */
 final class DevicesTest {
-    private static final Seed SEED = new Seed("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
+    private static final TotpSecret SEED = new TotpSecret("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
     private static final String ANN = "AIDA1";
     private static final String RECOVERY = "aaaaa-bbbbb-ccccc-ddddd";
     private static final String WRONG = "InvalidAuthenticationCode";
@@ -138,7 +138,7 @@ final class DevicesTest {
     }
 
     private String code(int steps) {
-        return SEED.code(now / Seed.STEP_MILLIS + steps);
+        return SEED.code(now / TotpSecret.STEP_MILLIS + steps);
     }
 
     private static String use(Devices gateway, String code) {

@@ -46,7 +46,7 @@ class KnownAccountsTest {
     @Test
     void anAddressThatChangedHandsIsItsNewOwners() throws Exception {
         assertThat(accounts.now().withEmail("one@example.org", "")).containsExactly(ANN);
-        group.tell(new AccountCommand.DeleteAccount(ANN.id()));
+        group.execute(new AccountCommand.DeleteAccount(ANN.id()));
         group.given().account(BEN);
         assertThat(accounts.now().withEmail("ONE@example.org", "")).containsExactly(BEN);
         group.given().account(ANN);
@@ -59,7 +59,7 @@ class KnownAccountsTest {
     void aPolicyCannotNameWhoIsGone() throws Exception {
         PrincipalName ann = new PrincipalName.OfAccount(ANN.id());
         assertThat(accounts.now().knows(ann)).isTrue();
-        group.tell(new AccountCommand.DeleteAccount(ANN.id()));
+        group.execute(new AccountCommand.DeleteAccount(ANN.id()));
         assertThat(accounts.now().knows(ann)).isFalse();
     }
 
@@ -76,15 +76,15 @@ class KnownAccountsTest {
     })
     void aPolicyNamesAUserByItsExactArn(String arn, boolean known) throws Exception {
         EntityInfo info = new EntityInfo("AIDA" + "0".repeat(32), ANN.id(), "Bob", "/staff/", "", Map.of(), 0, 0, 0);
-        group.tell(new IdentityCommand.PutEntity(new User(info)));
+        group.execute(new IdentityCommand.PutEntity(new User(info)));
         assertThat(accounts.now().knows(PrincipalName.parse("AWS", arn))).isEqualTo(known);
     }
 
     @Test
     void namedAccountsAreFoundWithoutTheListOfAll() throws Exception {
         group.given().account(BEN);
-        group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
-        group.tell(new IdentityCommand.SetAccountTenant(BEN.id(), "campus"));
+        group.execute(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
+        group.execute(new IdentityCommand.SetAccountTenant(BEN.id(), "campus"));
         KnownAccounts.Now now = accounts.now();
         assertThat(now.withCanonicalId(ANN.canonicalId())).containsExactly(ANN);
         assertThat(now.withCanonicalId("ann")).isEmpty();
@@ -93,7 +93,7 @@ class KnownAccountsTest {
         assertThat(now.knows(new PrincipalName.OfAccount(ANN.id()))).isTrue();
         assertThat(now.knows(new PrincipalName.User(ANN.id(), "ann"))).isTrue();
         assertThat(now.withEmail("one@example.org", "")).containsExactly(ANN);
-        group.tell(new AccountCommand.DeleteAccount(ANN.id()));
+        group.execute(new AccountCommand.DeleteAccount(ANN.id()));
         assertThat(accounts.now().withEmail("one@example.org", "")).isEmpty();
         assertThat(group.calls(AccountQuery.ListAccounts.class)).isEmpty();
         assertThat(group.calls(IdentityQuery.PageAccounts.class))

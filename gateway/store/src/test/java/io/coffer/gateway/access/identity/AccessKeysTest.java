@@ -167,7 +167,7 @@ final class AccessKeysTest extends IdentityFixture {
     void anAccountCannotMakeKeysWithoutEnd() throws Exception {
         Caller own = caller(rootKey(lab));
         for (int i = 1; i < Switch.MOST_KEYS_PER_USER; i++) {
-            group.tell(new AccountCommand.CreateAccessKey("K" + i, lab.id(), ByteBuffer.allocate(1), ""));
+            group.execute(new AccountCommand.CreateAccessKey("K" + i, lab.id(), ByteBuffer.allocate(1), ""));
         }
         assertRefused(
                 RequestError.LIMIT_EXCEEDED, () -> here.keys().create(own, lab.id(), "", AccessKeys.Wanted.PLAIN));

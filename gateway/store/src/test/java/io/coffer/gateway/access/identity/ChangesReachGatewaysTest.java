@@ -71,7 +71,7 @@ final class ChangesReachGatewaysTest extends IdentityFixture {
         warm(key);
         here.keys().delete(OPERATOR, key.key());
         for (int i = 0; i < 10_000; i++) {
-            group.tell(new AccountCommand.SetAccountEnabled(root.id(), true));
+            group.execute(new AccountCommand.SetAccountEnabled(root.id(), true));
         }
         settle();
         assertRefused(RequestError.INVALID_ACCESS_KEY_ID, () -> sign(there, key));

@@ -25,8 +25,8 @@ public final class TestIdentities {
             InstantSource clock,
             SecureRandom random,
             FairShares shares) {
-        Safeguards safeguards =
-                new Safeguards(new Safeguards.Parts(metadata, sealer.sealer(), AuditLog.NONE, "", clock, random));
+        Safeguards safeguards = new Safeguards(
+                new Safeguards.Dependencies(metadata, sealer.sealer(), AuditLog.NONE, "", clock, random));
         BucketCache buckets = new BucketCache(metadata, clock);
         NamedPrincipals principals = new NamedPrincipals(
                 metadata, new BucketService(metadata, buckets), new BucketDocuments(metadata, buckets));

@@ -155,7 +155,7 @@ final class ChangeDispatcherTest {
         GroupId group = bucket.partitions().getFirst().group();
         groups.changeLeader(group);
         ahead = Duration.ofDays(365);
-        groups.tell(
+        groups.execute(
                 group,
                 new ChangeCommand.AdvanceCursor(
                         bucket.id(), events.kind.label(), 99, 0, "the target is away", 3_600_000));
@@ -188,7 +188,7 @@ final class ChangeDispatcherTest {
 
         replication.work = _ -> {};
         long holder = SELF.value().getLeastSignificantBits();
-        groups.tell(group, new ChangeCommand.AdvanceCursor(bucket.id(), replication.kind.label(), holder, 1, "", 0));
+        groups.execute(group, new ChangeCommand.AdvanceCursor(bucket.id(), replication.kind.label(), holder, 1, "", 0));
         until(() -> measuredStop().isEmpty());
     }
 

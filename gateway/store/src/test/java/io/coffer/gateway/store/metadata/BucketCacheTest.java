@@ -76,13 +76,13 @@ final class BucketCacheTest {
         BucketCache direct = new BucketCache(
                 new MetadataService(group, clock, () -> new SplittableRandom(1), Duration.ofSeconds(30)), clock);
         Bucket bucket = createBucket();
-        group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
+        group.execute(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
         assertThat(direct.getPublished("bucket", null).id()).isEqualTo(bucket.id());
         assertThatThrownBy(() -> direct.getPublished("bucket", "campus"))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.NO_SUCH_BUCKET));
 
-        group.tell(new IdentityCommand.SetAccountTenant(bucket.owner(), "campus"));
+        group.execute(new IdentityCommand.SetAccountTenant(bucket.owner(), "campus"));
         now.addAndGet(BucketCache.MAX_AGE_MILLIS);
         assertThat(direct.getPublished("bucket", "campus").id()).isEqualTo(bucket.id());
     }

@@ -48,7 +48,7 @@ final class BucketDocumentsTest {
     }
 
     private Bucket store(Bucket of, @Nullable ByteBuffer content) {
-        return group.tell(new BucketCommand.SetBucketDocument(of.id(), DocumentKind.CORS, content))
+        return group.execute(new BucketCommand.SetBucketDocument(of.id(), DocumentKind.CORS, content))
                 .bucket();
     }
 
@@ -116,10 +116,11 @@ final class BucketDocumentsTest {
 
     @Test
     void theDocumentsOfOneTenantDoNotPushOutThoseOfAnother() throws RequestException {
-        group.tell(new IdentityCommand.PutTenant(new Tenant("mall", "", true, 0), true));
+        group.execute(new IdentityCommand.PutTenant(new Tenant("mall", "", true, 0), true));
         assertThatOthersKeepTheirDocuments(i -> {
             AccountId id = new AccountId("%012d".formatted(100 + i));
-            group.tell(new AccountCommand.CreateAccount(id, "%064d".formatted(i), "of-mall-" + i, "", false, "mall"));
+            group.execute(
+                    new AccountCommand.CreateAccount(id, "%064d".formatted(i), "of-mall-" + i, "", false, "mall"));
             return id;
         });
     }
@@ -172,8 +173,8 @@ final class BucketDocumentsTest {
         assertThat(buckets.getCached("b").settings().documents()).containsKey(DocumentKind.CORS);
         assertThat(group.calls()).as("it did not ask again").hasSize(2);
         nowMillis += BucketCache.MAX_AGE_MILLIS;
-        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
-        group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.execute(new BucketCommand.FinishBucketDeletion(bucket.id()));
         group.given().bucket("b", OWNER);
         assertThat(buckets.getCached("b").id()).isEqualTo(new BucketId(2));
         assertThat(buckets.getCached("b").id())

@@ -55,9 +55,9 @@ final class BucketWatchTest {
     }
 
     private void change(String name) {
-        metadata.tell(
+        metadata.execute(
                 new BucketCommand.BeginBucketDeletion(metadata.bucket(name).id()));
-        metadata.tell(
+        metadata.execute(
                 new BucketCommand.FinishBucketDeletion(metadata.bucket(name).id()));
         metadata.given().bucket(name, OWNER);
     }

@@ -312,12 +312,12 @@ class CodedDataTest extends ObjectDataFixture {
     }
 
     private void report(int index, Disk.State state) throws Exception {
-        group.tell(new NodeCommand.ReportDisk(members.get(index).disk(), state, 1 << 30, 1 << 30, 0));
+        group.execute(new NodeCommand.ReportDisk(members.get(index).disk(), state, 1 << 30, 1 << 30, 0));
         maps.refresh();
     }
 
     private void report(int index, Node.State state) throws Exception {
-        group.tell(new NodeCommand.SetNodeState(members.get(index).node(), state));
+        group.execute(new NodeCommand.SetNodeState(members.get(index).node(), state));
         maps.refresh();
     }
 

@@ -204,7 +204,7 @@ class ConversionTest extends RewriteFixture {
     @Test
     void inlineObjectsLeaveTheMetadataForAPolicyWithSites() throws Exception {
         ProtectionScheme copies = ProtectionScheme.parse("replica-3");
-        group.tell(new ProtectionCommand.CreatePolicy(
+        group.execute(new ProtectionCommand.CreatePolicy(
                 new ProtectionPolicy("here", copies, copies, 0, null, Sites.parse("s"))));
         group.given()
                 .volume(new Volume(

@@ -355,15 +355,15 @@ class EncryptorTest extends PlaintextFixture {
 
     @Test
     void theObjectsOfASuspendedTenantAreEncrypted() throws Exception {
-        group.tell(new IdentityCommand.PutTenant(new Tenant("lab", "", true, 0), true));
+        group.execute(new IdentityCommand.PutTenant(new Tenant("lab", "", true, 0), true));
         AccountId tenant = new AccountId("000000000002");
         group.given().account(new Account(tenant, "a".repeat(64), "ann", "", false, true, 0));
-        group.tell(new IdentityCommand.SetAccountTenant(tenant, "lab"));
+        group.execute(new IdentityCommand.SetAccountTenant(tenant, "lab"));
         bucket = group.given().bucket("theirs", tenant);
         objects.put("k", put(bucket, "k", LARGE));
         objects.put("inline", put(bucket, "inline", INLINE));
-        group.tell(new AccountCommand.SetAccountEnabled(tenant, false));
-        group.tell(new IdentityCommand.PutTenant(new Tenant("lab", "", false, 0), false));
+        group.execute(new AccountCommand.SetAccountEnabled(tenant, false));
+        group.execute(new IdentityCommand.PutTenant(new Tenant("lab", "", false, 0), false));
 
         group.upgraded();
         encryptAll();

@@ -69,7 +69,7 @@ abstract class LockFixture extends RewriteFixture {
     }
 
     void change(ObjectVersion version, VersionChange change) {
-        group.tell(
+        group.execute(
                 GROUP,
                 TestValues.changeVersion(
                         ref(bucket), version.key(), new VersionSelector.Exact(version.version()), change));
@@ -82,7 +82,7 @@ abstract class LockFixture extends RewriteFixture {
     }
 
     void transition(String key, StorageClass to) {
-        group.tell(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(head(key), to))));
+        group.execute(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(head(key), to))));
     }
 
     List<VolumeId> volumes(ObjectVersion version) {

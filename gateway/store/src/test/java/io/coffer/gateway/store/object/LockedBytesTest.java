@@ -68,7 +68,7 @@ class LockedBytesTest extends LockFixture {
                 stored.codedAs(stored.extent().successor(System.currentTimeMillis(), random), ONE_COPY),
                 false);
 
-        assertThat(group.tell(GROUP, new RewriteCommand.ReplaceRuns(ref(bucket), true, List.of(unchecked)))
+        assertThat(group.execute(GROUP, new RewriteCommand.ReplaceRuns(ref(bucket), true, List.of(unchecked)))
                         .count())
                 .isZero();
         assertThat(volumes(head("k"))).containsExactly(COPIES);
@@ -209,7 +209,7 @@ class LockedBytesTest extends LockFixture {
         finish(mover);
         ProtectionScheme one = new ProtectionScheme.Replicated(1);
         ProtectionPolicy here = new ProtectionPolicy("here", one, one, 0, null, Sites.parse("s"));
-        group.tell(new ProtectionCommand.CreatePolicy(here));
+        group.execute(new ProtectionCommand.CreatePolicy(here));
         group.given()
                 .volume(new Volume(
                         new VolumeId(4),
@@ -312,8 +312,8 @@ class LockedBytesTest extends LockFixture {
         transition("k", cold);
         finish(mover);
         change(head("k"), RETENTION);
-        group.tell(new BucketCommand.BeginPurge(bucket.id()));
-        group.tell(
+        group.execute(new BucketCommand.BeginPurge(bucket.id()));
+        group.execute(
                 GROUP,
                 new ObjectCommand.PurgePartition(
                         bucket.id(), bucket.partitions().getFirst().id(), ByteBuffer.allocate(0), 1, 0));

@@ -100,7 +100,7 @@ class NewLocksTest extends LockFixture {
         UploadId copied = upload(bucket, "parts", bytes(LARGE));
         Payload shared =
                 new Payload.Shared(ref(bucket), "source", head("source").version(), 0, LARGE);
-        group.tell(
+        group.execute(
                 GROUP, new UploadCommand.PutPart(ref(bucket), "parts", copied, 3, "0".repeat(32), LARGE, null, shared));
         lockNewVersions();
 
@@ -142,8 +142,8 @@ class NewLocksTest extends LockFixture {
                 head("k").attributes().withLock(new VersionLock(RetentionMode.COMPLIANCE, UNTIL, false));
         UploadId copy = UploadId.create(System.currentTimeMillis(), random);
         Payload shared = new Payload.Shared(ref(bucket), "k", head("k").version(), 0, LARGE);
-        group.tell(GROUP, new UploadCommand.CreateUpload(ref(bucket), "k", copy, OWNER, OWNER, locked, null, null));
-        group.tell(GROUP, new UploadCommand.PutPart(ref(bucket), "k", copy, 1, "0".repeat(32), LARGE, null, shared));
+        group.execute(GROUP, new UploadCommand.CreateUpload(ref(bucket), "k", copy, OWNER, OWNER, locked, null, null));
+        group.execute(GROUP, new UploadCommand.PutPart(ref(bucket), "k", copy, 1, "0".repeat(32), LARGE, null, shared));
 
         change(head("k"), RETENTION);
         assertAllAreSafe("k");

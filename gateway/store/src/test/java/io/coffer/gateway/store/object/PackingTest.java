@@ -181,7 +181,7 @@ class PackingTest extends RewriteFixture {
         bucket = newBucket("copies");
         StorageClass coded = tiers.define("CODED", "ec-4+2", null, false);
         putSmall(96);
-        group.tell(
+        group.execute(
                 GROUP,
                 new TierCommand.SetClasses(
                         ref(bucket),

@@ -193,7 +193,7 @@ class ReencryptionTest extends ReencryptionFixture {
         renew();
         reencryptAll();
         ahead = ahead.plusMinutes(16);
-        group.tell(GROUP, new ReclaimCommand.ReleaseParts(1000));
+        group.execute(GROUP, new ReclaimCommand.ReleaseParts(1000));
 
         assertThat(kept(false)).extracting(ExtentSlice::extent).containsExactly(former);
         assertThat(kept(true)).as("a restore cannot do without it").isEmpty();
@@ -272,7 +272,7 @@ class ReencryptionTest extends ReencryptionFixture {
                 .getFirst();
         SealRenewal.Pair pair = new SealRenewal.Pair(
                 row.seals().getFirst(), renewer.renew(row.seals().getFirst()));
-        group.tell(
+        group.execute(
                 GROUP,
                 new RenewSeals(key, below, List.of(new SealRenewal(SealTable.OBJECTS, row.row(), List.of(pair)))));
     }
@@ -306,7 +306,7 @@ class ReencryptionTest extends ReencryptionFixture {
         int[] calls = {0};
         group.intercept(Interceptor.before(_ -> {
                     share(bucket, "z", bucket, "b");
-                    group.tell(
+                    group.execute(
                             GROUP,
                             new ObjectCommand.RenameObject(
                                     ref(bucket),

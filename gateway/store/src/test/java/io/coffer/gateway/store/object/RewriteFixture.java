@@ -82,7 +82,7 @@ abstract class RewriteFixture extends CompressionFixture {
 
     @BeforeEach
     void initializeCluster() {
-        group.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
+        group.execute(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(3, 1))));
     }
 
     /** Creates a bucket with versioning and the configured three copies. */
@@ -113,7 +113,7 @@ abstract class RewriteFixture extends CompressionFixture {
     }
 
     void put(Bucket bucket, String key, long size, Payload payload) {
-        group.tell(
+        group.execute(
                 GROUP,
                 new ObjectCommand.PutObject(
                         ref(bucket),
@@ -135,7 +135,7 @@ abstract class RewriteFixture extends CompressionFixture {
 
     byte[] append(Bucket bucket, String key, int length) throws Exception {
         byte[] bytes = bytes(length);
-        group.tell(
+        group.execute(
                 GROUP,
                 new ObjectCommand.AppendObject(
                         ref(bucket),
@@ -154,7 +154,7 @@ abstract class RewriteFixture extends CompressionFixture {
     }
 
     void compose(Bucket bucket, String key, String... sources) {
-        group.tell(
+        group.execute(
                 GROUP,
                 new ObjectCommand.ComposeObject(
                         ref(bucket),
@@ -171,8 +171,9 @@ abstract class RewriteFixture extends CompressionFixture {
     /** Begins an upload, and gives it one part. */
     UploadId upload(Bucket bucket, String key, byte[] part) throws Exception {
         UploadId id = UploadId.create(System.currentTimeMillis(), random);
-        group.tell(GROUP, new UploadCommand.CreateUpload(ref(bucket), key, id, OWNER, OWNER, attributes(), null, null));
-        group.tell(
+        group.execute(
+                GROUP, new UploadCommand.CreateUpload(ref(bucket), key, id, OWNER, OWNER, attributes(), null, null));
+        group.execute(
                 GROUP,
                 new UploadCommand.PutPart(
                         ref(bucket), key, id, 3, ETAG, part.length, null, stored(bucket, part, null, false)));
@@ -180,7 +181,7 @@ abstract class RewriteFixture extends CompressionFixture {
     }
 
     void complete(Bucket bucket, String key, UploadId id) {
-        group.tell(
+        group.execute(
                 GROUP,
                 new UploadCommand.CompleteUpload(
                         ref(bucket),
@@ -199,7 +200,7 @@ abstract class RewriteFixture extends CompressionFixture {
     void delete(Bucket bucket, String key) {
         VersionSelector newest = new VersionSelector.Exact(
                 find(bucket, key, VersionSelector.LATEST).version().version());
-        group.tell(
+        group.execute(
                 GROUP,
                 new ObjectCommand.DeleteObject(
                         ref(bucket),
@@ -242,12 +243,12 @@ abstract class RewriteFixture extends CompressionFixture {
     /** Lets the grace of replaced and deleted bytes pass, and deletes the chunks of the extents that nothing uses. */
     void reclaim() throws Exception {
         ahead = ahead.plusMinutes(16);
-        group.tell(GROUP, new ReclaimCommand.ReleaseParts(1000));
+        group.execute(GROUP, new ReclaimCommand.ReleaseParts(1000));
         Map<Boolean, List<ExtentSlice>> inTiers =
                 group.ask(GROUP, new ReclaimQuery.DueExtents(Long.MAX_VALUE, 1000)).extents().stream()
                         .collect(Collectors.partitioningBy(
                                 slice -> slice.volume().isTier()));
-        group.tell(
+        group.execute(
                 GROUP,
                 new ReclaimCommand.PostponeExtents(
                         inTiers.get(true).stream().map(ExtentSlice::extent).toList()));
@@ -258,7 +259,7 @@ abstract class RewriteFixture extends CompressionFixture {
                 store.delete(new ChunkAddress(holders.get(index).disk(), slice.volume(), 1, slice.extent(), index));
             }
         }
-        group.tell(
+        group.execute(
                 GROUP,
                 new ReclaimCommand.ForgetExtents(
                         due.stream().map(ExtentSlice::extent).toList()));

@@ -288,7 +288,8 @@ class SeveralNodesTest {
     @Test
     void anExtentDoesNotCountWithoutAMemberThatHasNoRoomToCatchUp() {
         Volume only = volume();
-        group.tell(new NodeCommand.ReportDisk(only.members().get(1).disk(), Disk.State.HEALTHY, 1 << 30, 1 << 20, 1));
+        group.execute(
+                new NodeCommand.ReportDisk(only.members().get(1).disk(), Disk.State.HEALTHY, 1 << 30, 1 << 20, 1));
         assertThatThrownBy(() -> write(bytes(SHORT), () -> fault(only, 1, MemoryChunkStore.Fault.UNAVAILABLE)))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
@@ -318,7 +319,7 @@ class SeveralNodesTest {
         // The volume goes on to another epoch whenever the writer is about to report the missing member.
         group.intercept(Interceptor.before(call -> {
                     Volume now = group.map().volumes().get(only.id());
-                    group.tell(new VolumeCommand.UpdateVolume(now, now.epoch()));
+                    group.execute(new VolumeCommand.UpdateVolume(now, now.epoch()));
                 })
                 .when(MetadataCall::isCommand));
         assertThatThrownBy(() -> write(bytes(SHORT), () -> fault(only, 1, MemoryChunkStore.Fault.UNAVAILABLE)))

@@ -130,7 +130,7 @@ class ShortRangesTest extends RewriteFixture {
         put(bucket, "k", MIB, given("replica-3", MIB, sealed, false));
         ClassChange change =
                 ClassChange.of(find(bucket, "k", VersionSelector.LATEST).version(), cold);
-        group.tell(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(change)));
+        group.execute(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(change)));
         finish(rewrites.moves(() -> _ -> true));
         slices = slices(bucket, "k");
         assertThat(slices).allMatch(slice -> slice.volume().isTier());

@@ -69,7 +69,7 @@ class SiteRewritesTest extends RewriteFixture {
             group.given().disk(new Disk(member.disk(), member.node(), "/d", Disk.State.HEALTHY, 1 << 30, 1 << 30));
             inSites.add(member);
         }
-        group.tell(new ProtectionCommand.CreatePolicy(policy));
+        group.execute(new ProtectionCommand.CreatePolicy(policy));
         add(OF_LARGE, policy.kindFor(LARGE), inSites);
         if (!policy.small().equals(policy.large())) {
             add(OF_SMALL, policy.kindFor(0), inSites.subList(1, 5));

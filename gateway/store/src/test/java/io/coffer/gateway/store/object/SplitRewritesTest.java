@@ -107,8 +107,8 @@ class SplitRewritesTest extends RewriteFixture {
     private void forgetUnused(GroupId of) {
         group.splits().dropLeftovers();
         ahead = ahead.plusMinutes(16);
-        group.tell(of, new ReclaimCommand.ReleaseParts(1000));
-        group.tell(
+        group.execute(of, new ReclaimCommand.ReleaseParts(1000));
+        group.execute(
                 of,
                 new ReclaimCommand.ForgetExtents(
                         group.ask(of, new ReclaimQuery.DueExtents(Long.MAX_VALUE, 1000)).extents().stream()

@@ -67,7 +67,7 @@ class TieringTest extends RewriteFixture {
     }
 
     private void transition(ObjectVersion version, StorageClass to) {
-        group.tell(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(version, to))));
+        group.execute(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(version, to))));
     }
 
     private byte[] putCold(String key) throws Exception {
@@ -266,7 +266,7 @@ class TieringTest extends RewriteFixture {
         put(bucket, "k", LARGE);
         transition(head("k"), cold);
         remote.afterPut = () ->
-                group.tell(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(head("k"), null))));
+                group.execute(GROUP, new TierCommand.SetClasses(ref(bucket), List.of(ClassChange.of(head("k"), null))));
 
         finish(mover);
 

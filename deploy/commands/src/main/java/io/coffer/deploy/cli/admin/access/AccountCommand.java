@@ -65,10 +65,7 @@ public final class AccountCommand extends Noun {
             throws AdminFailure {
         Map<String, Object> parameters = new HashMap<>(given("tenant", tenant));
         parameters.putAll(flag("details", details));
-        return listPages(
-                parameters,
-                COLUMNS,
-                "accounts");
+        return listPages(parameters, COLUMNS, "accounts");
     }
 
     @Command(name = "show", description = "Show an account.")
@@ -125,7 +122,7 @@ public final class AccountCommand extends Noun {
             return OwnPassword.change(admin);
         }
         return remove
-                ? tell("DELETE", "accounts", account, "password")
+                ? submit("DELETE", "accounts", account, "password")
                 : send("PUT", Map.of("password", new PasswordPrompt().readNew()), "accounts", account, "password");
     }
 
@@ -148,7 +145,7 @@ public final class AccountCommand extends Noun {
         }
         try (AdminClient client = admin.client()) {
             if (none) {
-                client.tell("DELETE", "accounts", account, BLOCK);
+                client.submit("DELETE", "accounts", account, BLOCK);
             } else if (wanted != null) {
                 client.send(
                         "PUT",
@@ -165,13 +162,13 @@ public final class AccountCommand extends Noun {
     @Command(name = "disable", description = "Disable an account, so that all its keys are refused.")
     int disable(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
             throws AdminFailure {
-        return tell("POST", "accounts", account, "disable");
+        return submit("POST", "accounts", account, "disable");
     }
 
     @Command(name = "enable", description = "Enable a disabled account.")
     int enable(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
             throws AdminFailure {
-        return tell("POST", "accounts", account, "enable");
+        return submit("POST", "accounts", account, "enable");
     }
 
     @Command(name = "delete", description = "Delete an account that owns no buckets, and its keys.")

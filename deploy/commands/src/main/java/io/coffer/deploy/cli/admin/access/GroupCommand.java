@@ -41,8 +41,7 @@ public final class GroupCommand extends Noun {
 
     @Command(name = "list", description = "List groups.")
     int list(@Mixin AccountOption account, @Mixin PrefixOption prefix) throws AdminFailure {
-        return listPages(
-                prefix.and(Map.of()), GROUPS, account.path("groups"));
+        return listPages(prefix.and(Map.of()), GROUPS, account.path("groups"));
     }
 
     @Command(name = "show", description = "Show a group and its policies.")
@@ -61,7 +60,7 @@ public final class GroupCommand extends Noun {
             @Parameters(paramLabel = "USER") String user,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return tell("PUT", account.path("groups", group, "members", user));
+        return submit("PUT", account.path("groups", group, "members", user));
     }
 
     @Command(name = "remove", description = "Remove a user from a group.")
@@ -83,6 +82,6 @@ public final class GroupCommand extends Noun {
             @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Delete the group " + name + account.phrase() + "?");
-        return tell("DELETE", account.path("groups", name));
+        return submit("DELETE", account.path("groups", name));
     }
 }

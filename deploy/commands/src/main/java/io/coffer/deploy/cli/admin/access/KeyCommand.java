@@ -181,10 +181,7 @@ public final class KeyCommand extends Noun {
             @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "Only keys of this user.")
                     String user)
             throws AdminFailure {
-        return listPages(
-                given("account", account, "user", user, "users", "true"),
-                KEYS,
-                "keys");
+        return listPages(given("account", account, "user", user, "users", "true"), KEYS, "keys");
     }
 
     @Command(name = "show", description = "Show a key with its policy and its last use.")
@@ -242,9 +239,7 @@ public final class KeyCommand extends Noun {
                     String olderThan)
             throws AdminFailure {
         return listPages(
-                given("account", account, "unusedFor", unusedFor, "olderThan", olderThan),
-                REPORT,
-                "key-report");
+                given("account", account, "unusedFor", unusedFor, "olderThan", olderThan), REPORT, "key-report");
     }
 
     @Command(
@@ -252,14 +247,14 @@ public final class KeyCommand extends Noun {
             aliases = "deactivate",
             description = "Disable a key, so that its requests are refused within two seconds.")
     int disable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
-        tell("POST", "keys", accessKey, "disable");
+        submit("POST", "keys", accessKey, "disable");
         admin.reassure("The key " + accessKey + " is disabled. Its requests are refused within two seconds.");
         return 0;
     }
 
     @Command(name = "enable", description = "Enable a disabled key.")
     int enable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
-        tell("POST", "keys", accessKey, "enable");
+        submit("POST", "keys", accessKey, "enable");
         admin.reassure("The key " + accessKey + " is enabled.");
         return 0;
     }
@@ -267,6 +262,6 @@ public final class KeyCommand extends Noun {
     @Command(name = "delete", description = "Delete a key.")
     int delete(@Parameters(paramLabel = "ID") String accessKey, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Delete the key " + accessKey + "?");
-        return tell("DELETE", "keys", accessKey);
+        return submit("DELETE", "keys", accessKey);
     }
 }

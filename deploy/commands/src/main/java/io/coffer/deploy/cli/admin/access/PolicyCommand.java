@@ -113,8 +113,7 @@ public final class PolicyCommand extends Noun {
             @Mixin PrefixOption prefix,
             @Option(names = "--built-in", description = "List the built-in policies.") boolean builtIn)
             throws AdminFailure {
-        return listPages(
-                prefix.and(flag("builtIn", builtIn)), COLUMNS, account.path("policies"));
+        return listPages(prefix.and(flag("builtIn", builtIn)), COLUMNS, account.path("policies"));
     }
 
     @Command(name = "show", description = "Show a policy with its document.")
@@ -128,7 +127,7 @@ public final class PolicyCommand extends Noun {
             @ArgGroup(multiplicity = "1") Holder holder,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return tell("PUT", holder.path(account, "policies", name));
+        return submit("PUT", holder.path(account, "policies", name));
     }
 
     @Command(name = "detach", description = "Detach a policy from a user, group or role.")
@@ -170,7 +169,7 @@ public final class PolicyCommand extends Noun {
             @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Delete the inline policy " + name + account.phrase() + "?");
-        return tell("DELETE", holder.path(account, INLINE, name));
+        return submit("DELETE", holder.path(account, INLINE, name));
     }
 
     @Command(name = "set-boundary", description = "Make a policy the permissions boundary of a user or role.")
@@ -179,12 +178,12 @@ public final class PolicyCommand extends Noun {
             @ArgGroup(multiplicity = "1") Bounded holder,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return tell("PUT", account.path(holder.list(), holder.name(), "boundary", name));
+        return submit("PUT", account.path(holder.list(), holder.name(), "boundary", name));
     }
 
     @Command(name = "remove-boundary", description = "Remove the permissions boundary of a user or role.")
     int removeBoundary(@ArgGroup(multiplicity = "1") Bounded holder, @Mixin AccountOption account) throws AdminFailure {
-        return tell("DELETE", account.path(holder.list(), holder.name(), "boundary"));
+        return submit("DELETE", account.path(holder.list(), holder.name(), "boundary"));
     }
 
     @Command(name = "delete", description = "Delete a policy that is not attached.")
@@ -194,6 +193,6 @@ public final class PolicyCommand extends Noun {
             @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Delete the policy " + name + account.phrase() + "?");
-        return tell("DELETE", account.path("policies", name));
+        return submit("DELETE", account.path("policies", name));
     }
 }

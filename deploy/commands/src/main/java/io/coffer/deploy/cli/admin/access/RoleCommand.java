@@ -52,10 +52,7 @@ public final class RoleCommand extends Noun {
 
     @Command(name = "list", description = "List roles.")
     int list(@Mixin AccountOption account, @Mixin PrefixOption prefix) throws AdminFailure {
-        return listPages(
-                prefix.and(Map.of()),
-                COLUMNS,
-                account.path("roles"));
+        return listPages(prefix.and(Map.of()), COLUMNS, account.path("roles"));
     }
 
     @Command(name = "show", description = "Show a role and its policies.")
@@ -65,7 +62,7 @@ public final class RoleCommand extends Noun {
 
     @Command(name = "revoke-sessions", description = "Revoke all current sessions of a role.")
     int revokeSessions(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
-        return tell("POST", account.path("roles", name, "revoke-sessions"));
+        return submit("POST", account.path("roles", name, "revoke-sessions"));
     }
 
     @Command(name = "delete", description = "Delete a role, which ends its sessions.")
@@ -75,6 +72,6 @@ public final class RoleCommand extends Noun {
             @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Delete the role " + name + account.phrase() + ", and end its sessions?");
-        return tell("DELETE", account.path("roles", name));
+        return submit("DELETE", account.path("roles", name));
     }
 }

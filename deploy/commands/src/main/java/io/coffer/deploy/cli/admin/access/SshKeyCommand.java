@@ -43,9 +43,7 @@ public final class SshKeyCommand extends Noun {
     @Command(name = "list", description = "List the keys of a user.")
     int list(@Parameters(paramLabel = "USER") String user, @Mixin AccountOption account) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            admin.print(
-                    client.list(Map.of(), account.path("users", user, "ssh-keys")),
-                    COLUMNS);
+            admin.print(client.list(Map.of(), account.path("users", user, "ssh-keys")), COLUMNS);
         }
         return 0;
     }
@@ -58,6 +56,6 @@ public final class SshKeyCommand extends Noun {
             @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Delete the SSH key " + id + " of the user " + user + account.phrase() + "?");
-        return tell("DELETE", account.path("users", user, "ssh-keys", id));
+        return submit("DELETE", account.path("users", user, "ssh-keys", id));
     }
 }

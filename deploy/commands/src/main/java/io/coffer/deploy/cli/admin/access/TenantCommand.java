@@ -37,10 +37,7 @@ public final class TenantCommand extends Noun {
     @Command(name = "list", description = "List tenants.")
     int list(@Option(names = "--details", description = "Add their accounts, sizes and quotas.") boolean details)
             throws AdminFailure {
-        return listPages(
-                flag("details", details),
-                COLUMNS,
-                "tenants");
+        return listPages(flag("details", details), COLUMNS, "tenants");
     }
 
     @Command(name = "show", description = "Show a tenant.")
@@ -50,17 +47,17 @@ public final class TenantCommand extends Noun {
 
     @Command(name = "disable", description = "Disable a tenant, so that all its keys are refused.")
     int disable(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
-        return tell("POST", "tenants", name, "disable");
+        return submit("POST", "tenants", name, "disable");
     }
 
     @Command(name = "enable", description = "Enable a disabled tenant.")
     int enable(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
-        return tell("POST", "tenants", name, "enable");
+        return submit("POST", "tenants", name, "enable");
     }
 
     @Command(name = "delete", description = "Delete a tenant that has no accounts.")
     int delete(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Delete the tenant " + name + "?");
-        return tell("DELETE", "tenants", name);
+        return submit("DELETE", "tenants", name);
     }
 }

@@ -48,10 +48,7 @@ public final class UserCommand extends Noun {
             @Mixin PrefixOption prefix,
             @Option(names = "--operators", description = "Only users with an operator role.") boolean operators)
             throws AdminFailure {
-        return listPages(
-                prefix.and(flag("operators", operators)),
-                USERS,
-                account.path("users"));
+        return listPages(prefix.and(flag("operators", operators)), USERS, account.path("users"));
     }
 
     @Command(name = "search", description = "List the users of all accounts.")
@@ -77,12 +74,12 @@ public final class UserCommand extends Noun {
 
     @Command(name = "disable", description = "Disable a user's keys, sessions and password.")
     int disable(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
-        return tell("POST", account.path("users", name, "disable"));
+        return submit("POST", account.path("users", name, "disable"));
     }
 
     @Command(name = "enable", description = "Enable a disabled user.")
     int enable(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
-        return tell("POST", account.path("users", name, "enable"));
+        return submit("POST", account.path("users", name, "enable"));
     }
 
     @Command(name = "delete", description = "Delete a user that has no keys.")
@@ -114,7 +111,7 @@ public final class UserCommand extends Noun {
             throw new AdminFailure("--temporary cannot be combined with --change or --remove");
         }
         if (remove) {
-            return tell("DELETE", account.path("users", name, "password"));
+            return submit("DELETE", account.path("users", name, "password"));
         }
         if (change && OwnPassword.isMeant(admin, account.name(), name)) {
             return OwnPassword.change(admin);
@@ -158,6 +155,6 @@ public final class UserCommand extends Noun {
 
     @Command(name = "revoke-sessions", description = "Revoke all current sessions of a user.")
     int revokeSessions(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
-        return tell("POST", account.path("users", name, "revoke-sessions"));
+        return submit("POST", account.path("users", name, "revoke-sessions"));
     }
 }

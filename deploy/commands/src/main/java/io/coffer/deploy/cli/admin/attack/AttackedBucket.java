@@ -52,7 +52,10 @@ final class AttackedBucket {
      * @param problem the reason why no rollback could be planned
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Plan(String bucket, RollbackRoutes.@Nullable RollbackPlan rollback, @Nullable String problem) {}
+    record Plan(
+            String bucket,
+            RollbackRoutes.@Nullable RollbackPlan rollback,
+            @Nullable String problem) {}
 
     /** @param chosen replaces the moment of the alarm; null for none */
     AttackedBucket(Invocation admin, AdminClient client, ListedLosses losses, @Nullable String chosen) {
@@ -62,8 +65,7 @@ final class AttackedBucket {
         this.latest = losses;
         this.name = losses.bucket();
         this.isChosen = chosen != null;
-        this.moment =
-                Instant.parse(chosen != null ? chosen : losses.before());
+        this.moment = Instant.parse(chosen != null ? chosen : losses.before());
     }
 
     String name() {
@@ -124,7 +126,9 @@ final class AttackedBucket {
         latest = listed(queryOfRepair())
                 .findFirst()
                 .orElseThrow(() -> new AdminFailure("the store no longer lists the losses of the bucket"));
-        return Stream.concat(latest.enabledKeys().stream(), latest.otherSenders().stream().filter(isWanted))
+        return Stream.concat(
+                        latest.enabledKeys().stream(),
+                        latest.otherSenders().stream().filter(isWanted))
                 .toList();
     }
 
@@ -144,7 +148,7 @@ final class AttackedBucket {
     Plan plan(Steps steps) {
         Plan plan = new Plan(name, null, null);
         if (wasRestored()) {
-            steps.tell("The bucket " + name + " has already been rolled back.");
+            steps.print("The bucket " + name + " has already been rolled back.");
         } else {
             try {
                 if (needsChosenMoment()) {
@@ -158,13 +162,13 @@ final class AttackedBucket {
                 }
             } catch (AdminFailure e) {
                 planFailure = e;
-                steps.tell("The bucket %s cannot be rolled back, so it %s: %s\n"
+                steps.print("The bucket %s cannot be rolled back, so it %s: %s\n"
                         .formatted(name, isTarget() ? "gets no new key" : "stays as it is", e.getMessage()));
                 return new Plan(name, null, e.getMessage());
             }
         }
         if (isTarget()) {
-            steps.tell("The backup target %s gets a new key%s.\n"
+            steps.print("The backup target %s gets a new key%s.\n"
                     .formatted(
                             name,
                             raisedQuota() == 0
@@ -234,8 +238,7 @@ final class AttackedBucket {
 
     /** Whether the losses are still those of the plan. While it waited for its confirmation, somebody else may have repaired the bucket. */
     private boolean isAsPlanned(ListedLosses item) {
-        return item.state().equals(losses.state())
-                && (isChosen || item.before().equals(losses.before()));
+        return item.state().equals(losses.state()) && (isChosen || item.before().equals(losses.before()));
     }
 
     /**
@@ -280,8 +283,7 @@ final class AttackedBucket {
         }
         client.edit(() -> {
             ShownWindow window = readWindow();
-            Map<String, String> same =
-                    Map.of("length", window.lengthSeconds() + "s");
+            Map<String, String> same = Map.of("length", window.lengthSeconds() + "s");
             client.replace(window.revision(), same, "buckets", name, "window");
         });
         return "The shortening of the recovery window of " + name + " is cancelled.";
@@ -331,11 +333,7 @@ final class AttackedBucket {
     }
 
     private String newKey(File directory) throws AdminFailure {
-        return new TargetKeys(admin, client, directory)
-                .give(
-                        name,
-                        losses.ownerId(),
-                        losses.program());
+        return new TargetKeys(admin, client, directory).give(name, losses.ownerId(), losses.program());
     }
 
     /** Returns whether it is still restored. An acknowledgement would otherwise hide the later losses. */
@@ -364,8 +362,7 @@ final class AttackedBucket {
             }
             AcknowledgedAlarms alarms = Answers.read(
                     AcknowledgedAlarms.class, client.post(Map.of(), "buckets", exactName(), "acknowledge"));
-            return "The alarm of %s is acknowledged, and ends at %s."
-                    .formatted(name, alarms.end());
+            return "The alarm of %s is acknowledged, and ends at %s.".formatted(name, alarms.end());
         });
     }
 

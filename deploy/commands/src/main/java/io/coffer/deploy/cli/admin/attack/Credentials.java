@@ -79,14 +79,14 @@ final class Credentials {
 
     /** Adds the sessions and the open requests of an operator. */
     void addOperator(String name) throws AdminFailure {
-        String arn = client.get(ShownUser.class, "accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name).arn();
+        String arn = client.get(ShownUser.class, "accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name)
+                .arn();
         operators.add(arn);
         calls.put(
                 "end the sessions of " + name,
                 Call.post("accounts", AdminScopeCheck.OWN_ACCOUNT, "users", name, "revoke-sessions"));
         for (ListedApproval request : client.list(ListedApproval.class, Map.of(), "approvals")) {
-            if (request.requester().equals(arn)
-                    && request.mayVeto()) {
+            if (request.requester().equals(arn) && request.mayVeto()) {
                 calls.put(
                         "veto the request %s to %s (%s)"
                                 .formatted(request.id(), request.description(), request.subject()),
@@ -162,8 +162,7 @@ final class Credentials {
         for (ListedRole role : client.list(ListedRole.class, LONG_PAGES, "accounts", accountId, "roles")) {
             String label = "the role " + role.name() + " of " + account;
             if (isSince(moment, role.created())) {
-                List<String> path =
-                        List.of("accounts", accountId, "roles", role.name(), "inline-policies", BLOCK);
+                List<String> path = List.of("accounts", accountId, "roles", role.name(), "inline-policies", BLOCK);
                 calls.put("block " + label + " with the inline policy " + BLOCK, new Call("PUT", path, DENY_ALL));
             } else if (isSince(moment, role.changed())) {
                 noteChange(label);
@@ -238,7 +237,8 @@ final class Credentials {
     }
 
     private void addSshKeys(Instant moment, String account, String user) throws AdminFailure {
-        for (ListedSshKey key : client.list(ListedSshKey.class, Map.of(), "accounts", account, "users", user, "ssh-keys")) {
+        for (ListedSshKey key :
+                client.list(ListedSshKey.class, Map.of(), "accounts", account, "users", user, "ssh-keys")) {
             if (isSince(moment, key.created())) {
                 List<String> path = List.of("accounts", account, "users", user, "ssh-keys", key.id());
                 calls.putIfAbsent(
@@ -351,15 +351,15 @@ final class Credentials {
 
     void printPlan(Steps steps) {
         if (!calls.isEmpty()) {
-            steps.tell("The plan for the credentials:");
-            calls.keySet().forEach(task -> steps.tell("  " + capitalised(task) + '.'));
+            steps.print("The plan for the credentials:");
+            calls.keySet().forEach(task -> steps.print("  " + capitalised(task) + '.'));
         }
-        changed.forEach(name -> steps.tell("Check " + name + ", which has been changed since the attack began."));
+        changed.forEach(name -> steps.print("Check " + name + ", which has been changed since the attack began."));
         List<String> left = earlier.stream()
                 .filter(name -> !calls.containsKey("disable " + name))
                 .toList();
         if (!left.isEmpty()) {
-            steps.tell(
+            steps.print(
                     "These are up to %d hours older than the attack, and stay enabled unless --since covers them: %s%s."
                             .formatted(
                                     LONGEST_SESSION.toHours(),
@@ -368,7 +368,7 @@ final class Credentials {
                                             ? ", and " + (left.size() - NAMED_EARLIER) + " more"
                                             : ""));
         }
-        steps.tell("");
+        steps.print("");
     }
 
     /** The thief may create further credentials or enable the ended ones meanwhile, so the search is repeated until it finds none. */
@@ -406,7 +406,7 @@ final class Credentials {
     private void make(Call call) throws AdminFailure {
         String[] path = call.path().toArray(String[]::new);
         if (call.body().isEmpty()) {
-            client.tell(call.method(), path);
+            client.submit(call.method(), path);
         } else {
             client.send(call.method(), call.body(), path);
         }

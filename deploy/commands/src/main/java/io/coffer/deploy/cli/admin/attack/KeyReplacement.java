@@ -67,12 +67,12 @@ public record KeyReplacement(Invocation admin, AdminClient client) {
             throws AdminFailure, InterruptedException {
         Instant moment = Instant.parse(renewed);
         if (keys.isEmpty()) {
-            steps.tell("No enabled key is older than the renewal of " + renewed + ".");
+            steps.print("No enabled key is older than the renewal of " + renewed + ".");
             return;
         }
-        steps.tell("The plan for the keys from before " + renewed + ":");
-        keys.forEach(key -> steps.tell("  D" + key.task().substring(1) + '.'));
-        steps.tell(
+        steps.print("The plan for the keys from before " + renewed + ":");
+        keys.forEach(key -> steps.print("  D" + key.task().substring(1) + '.'));
+        steps.print(
                 "Their clients fail until they have a new key. To spare one, first give it a new secret with 'coffer admin key rotate'.\n");
         if (dryRun) {
             return;
@@ -111,7 +111,7 @@ public record KeyReplacement(Invocation admin, AdminClient client) {
             if (!isOld(client.get(ListedKey.class, "keys", key.id), moment)) {
                 return "";
             }
-            client.tell("POST", "keys", key.id, "disable");
+            client.submit("POST", "keys", key.id, "disable");
             return "The key " + key.id + " is disabled.";
         });
     }
@@ -128,10 +128,11 @@ public record KeyReplacement(Invocation admin, AdminClient client) {
             }
         }
         Map<String, ListedAccount> accounts = new HashMap<>();
-        client.list(ListedAccount.class, LONG_PAGES, "accounts").forEach(account -> accounts.put(account.accountId(), account));
+        client.list(ListedAccount.class, LONG_PAGES, "accounts")
+                .forEach(account -> accounts.put(account.accountId(), account));
         List<OldKey> keys = new ArrayList<>();
-        for (ListedKey key :
-                client.list(ListedKey.class, Map.of("users", "true", "limit", Integer.toString(AdminRequest.MAX_LIMIT)), "keys")) {
+        for (ListedKey key : client.list(
+                ListedKey.class, Map.of("users", "true", "limit", Integer.toString(AdminRequest.MAX_LIMIT)), "keys")) {
             ListedAccount account = accounts.get(key.accountId());
             if (account != null && isOld(key, moment)) {
                 keys.add(describe(key, account, targetsByOwner));

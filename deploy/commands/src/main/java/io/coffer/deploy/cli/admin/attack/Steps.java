@@ -17,7 +17,10 @@ final class Steps {
     private boolean lacksCode;
 
     /** The output with {@code --json}. The members of the plan follow the results. */
-    private record Report(List<String> done, List<String> failed, @JsonUnwrapped @Nullable Record plan) {}
+    private record Report(
+            List<String> done,
+            List<String> failed,
+            @JsonUnwrapped @Nullable Record plan) {}
 
     @FunctionalInterface
     interface Step {
@@ -39,7 +42,7 @@ final class Steps {
             String result = step.run();
             if (!result.isEmpty()) {
                 done.add(result);
-                tell(result);
+                print(result);
             }
             return true;
         } catch (AdminFailure e) {
@@ -59,7 +62,7 @@ final class Steps {
     }
 
     /** Prints a line for a person. Control characters are replaced, because tenants choose some of the names in it. */
-    void tell(String line) {
+    void print(String line) {
         if (!admin.printsJson()) {
             admin.print(line.replaceAll("[\\p{Cc}&&[^\\n]]", "?"));
         }

@@ -117,7 +117,7 @@ public final class UndoAttackCommand extends Noun {
     }
 
     private void explainNothingToUndo(Steps steps) {
-        steps.tell(
+        steps.print(
                 names.isEmpty()
                         ? "There is nothing to undo, because no bucket has an open alarm UNUSUAL_LOSSES. The alarm can take a minute to appear. Without it, use 'coffer admin bucket rollback'."
                         : "There is nothing to undo, because the named buckets have already been rolled back. To choose another moment, give --to TIME.");
@@ -147,7 +147,8 @@ public final class UndoAttackCommand extends Noun {
         List<AttackedBucket> repaired = new ArrayList<>();
         for (AttackedBucket bucket : buckets) {
             boolean isRestored = bucket.restore(steps);
-            // While the thief has a key, a higher quota would serve the thief, and the alarm is the only reminder of that key.
+            // While the thief has a key, a higher quota would serve the thief, and the alarm is the only reminder of
+            // that key.
             if (isThiefOut
                     && isRestored
                     && credentials.confirmEnd(bucket, steps)
@@ -200,15 +201,16 @@ public final class UndoAttackCommand extends Noun {
                             "the alarm of %s is acknowledged, so the same command may skip that bucket. Finish it with 'coffer admin undo-attack %1$s --to %s' and the other options of this run"
                                     .formatted(bucket.name(), bucket.moment())));
         } else if (credentials.reachesIdentities()) {
-            steps.tell(
+            steps.print(
                     "\nThe thief's buckets, and its changes to older keys, bucket policies, passwords and quotas, remain. Find them in the audit log.");
         }
     }
 
     private List<AttackedBucket> choose(AdminClient client, Steps steps) throws AdminFailure {
-        List<AttackedBucket> all = client.list(ListedLosses.class, to == null ? Map.of() : Map.of("to", to), "unusual-losses").stream()
-                .map(one -> new AttackedBucket(admin, client, one, to))
-                .toList();
+        List<AttackedBucket> all =
+                client.list(ListedLosses.class, to == null ? Map.of() : Map.of("to", to), "unusual-losses").stream()
+                        .map(one -> new AttackedBucket(admin, client, one, to))
+                        .toList();
         for (String name : names) {
             if (all.stream().noneMatch(bucket -> bucket.isCalled(name))) {
                 throw new AdminFailure(
@@ -225,7 +227,7 @@ public final class UndoAttackCommand extends Noun {
             if (isWanted) {
                 chosen.add(bucket);
             } else if (names.isEmpty() && !bucket.wasRestored()) {
-                steps.tell((bucket.needsChosenMoment()
+                steps.print((bucket.needsChosenMoment()
                                 ? "The bucket %s had unusual losses, which somebody has acknowledged. Unless you have repaired it, name it and give --to TIME."
                                 : "The bucket %s had unusual losses, but somebody has acknowledged them. Name it to include it.")
                         .formatted(bucket.name()));

@@ -117,7 +117,9 @@ public final class BackupTargetCommand extends Noun {
                                 target.objectLock() ? "on" : "off",
                                 target.quotaBytes() == 0
                                         ? ""
-                                        : " Quota: " + DataSize.ofBytes(target.quotaBytes()).shortest() + '.',
+                                        : " Quota: "
+                                                + DataSize.ofBytes(target.quotaBytes())
+                                                        .shortest() + '.',
                                 WindowCommand.span(target.longestLockSeconds()))
                 + "# Keep these lines, because the secret is never shown again.\n"
                 + target.lines().stream().map(line -> line + '\n').collect(Collectors.joining());
@@ -131,7 +133,7 @@ public final class BackupTargetCommand extends Noun {
             throw misuse("--forget stands alone");
         }
         if (forget) {
-            tell("DELETE", "backup-targets", bucket);
+            submit("DELETE", "backup-targets", bucket);
             if (!admin.printsJson()) {
                 admin.print(bucket
                         + " is an ordinary bucket now, without a longest lock. Its window, quota and keys stay.");

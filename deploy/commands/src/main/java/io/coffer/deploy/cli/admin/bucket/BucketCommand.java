@@ -213,7 +213,7 @@ public final class BucketCommand extends Noun {
     @Command(name = "cancel-rollback", description = "Stop the running rollback of a bucket. Its changes stay.")
     int cancelRollback(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            client.tell("DELETE", "buckets", bucket, "rollback");
+            client.submit("DELETE", "buckets", bucket, "rollback");
             new RollbackWatch(admin, client).print(client.get("buckets", bucket, "rollback"));
         }
         return 0;
@@ -285,7 +285,7 @@ public final class BucketCommand extends Noun {
                                     "Allow cuts, and agree to automatic ones although they make renames and compositions non-atomic.")
                     boolean off)
             throws AdminFailure {
-        return tell(off ? "DELETE" : "PUT", "buckets", bucket, "keep-whole");
+        return submit(off ? "DELETE" : "PUT", "buckets", bucket, "keep-whole");
     }
 
     @Command(name = "own", description = "List the buckets that the caller may use, with its prefixes and their usage.")
@@ -294,7 +294,8 @@ public final class BucketCommand extends Noun {
             List<FlatBucket> buckets = client.list(OwnBucket.class, Map.of("usage", "true"), "own-buckets").stream()
                     .map(FlatBucket::of)
                     .toList();
-            admin.write(admin.printsJson() ? JsonMapper.shared().writeValueAsString(buckets) + '\n' : OWN.format(buckets));
+            admin.write(
+                    admin.printsJson() ? JsonMapper.shared().writeValueAsString(buckets) + '\n' : OWN.format(buckets));
         }
         return 0;
     }
@@ -308,8 +309,7 @@ public final class BucketCommand extends Noun {
 
     @Command(name = "uploads", description = "List a bucket's unfinished uploads with their sizes.")
     int uploads(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
-        return listPages(
-                Map.of(), UPLOADS, "buckets", bucket, "uploads");
+        return listPages(Map.of(), UPLOADS, "buckets", bucket, "uploads");
     }
 
     @Command(

@@ -49,11 +49,14 @@ final class BucketCuts {
         long start = System.nanoTime();
         String shown = key.replaceAll("\\p{Cc}", "?");
         String told = "";
-        for (BucketPartitions layout = layout(); find(layout, ListedPartition::startKey, key).isEmpty(); layout = layout()) {
+        for (BucketPartitions layout = layout();
+                find(layout, ListedPartition::startKey, key).isEmpty();
+                layout = layout()) {
             Optional<ListedPartition> ordered =
                     layout.keptWhole() ? Optional.empty() : find(layout, ListedPartition::nextCut, key);
             Optional<String> refusal = ordered.isPresent() ? Optional.empty() : order(key);
-            String cause = refusal.or(() -> ordered.map(ListedPartition::obstacle)).orElse("");
+            String cause =
+                    refusal.or(() -> ordered.map(ListedPartition::obstacle)).orElse("");
             if (System.nanoTime() - start >= patience.toNanos()) {
                 throw new AdminFailure(
                         "the bucket is not cut at '" + shown + "' yet" + (cause.isEmpty() ? "" : ": " + cause)

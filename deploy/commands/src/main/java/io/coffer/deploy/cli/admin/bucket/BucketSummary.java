@@ -26,7 +26,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param owner empty if the caller may list only its own buckets
  * @param usage null if it is unknown
  */
-record BucketSummary(ObjectNode document, String name, String owner, @Nullable BucketUsage usage) {
+record BucketSummary(
+        ObjectNode document,
+        String name,
+        String owner,
+        @Nullable BucketUsage usage) {
     /** The members that a bucket's usage adds to the document, or replaces in it. */
     private record Figures(
             String ownerId,
@@ -73,8 +77,8 @@ record BucketSummary(ObjectNode document, String name, String owner, @Nullable B
         return client.list(OwnBucket.class, Map.of("contains", name, "usage", "true"), "own-buckets").stream()
                 .filter(bucket -> bucket.name().equalsIgnoreCase(name))
                 .findFirst()
-                .map(bucket ->
-                        new BucketSummary(JsonMapper.shared().valueToTree(FlatBucket.of(bucket)), bucket.name(), "", null));
+                .map(bucket -> new BucketSummary(
+                        JsonMapper.shared().valueToTree(FlatBucket.of(bucket)), bucket.name(), "", null));
     }
 
     private static AdminFailure missing(AdminClient client, String name) {
@@ -122,10 +126,13 @@ record BucketSummary(ObjectNode document, String name, String owner, @Nullable B
     }
 
     private static @Nullable BucketUsage usageOf(AdminClient client, ListedBucket bucket) throws AdminFailure {
-        // One item is enough, because a name sorts before all longer names that begin with it. Their usage would take time.
+        // One item is enough, because a name sorts before all longer names that begin with it. Their usage would take
+        // time.
         Map<String, ?> first =
                 new TreeMap<>(Map.of("prefix", bucket.name(), "account", bucket.ownerId(), "limit", "1"));
-        return Answers.readAll(BucketUsage.class, client.page("GET", first, "usage").items()).stream()
+        return Answers.readAll(
+                        BucketUsage.class, client.page("GET", first, "usage").items())
+                .stream()
                 .filter(usage -> usage.bucket().equalsIgnoreCase(bucket.name()))
                 .findFirst()
                 .orElse(null);

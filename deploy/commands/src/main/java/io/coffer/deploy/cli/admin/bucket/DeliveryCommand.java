@@ -112,13 +112,7 @@ public final class DeliveryCommand extends Noun {
     @Command(name = "links", description = "List the links that have not expired.")
     int links(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
-        return listPages(
-                Map.of(),
-                LINKS,
-                "buckets",
-                bucket,
-                "delivery",
-                "links");
+        return listPages(Map.of(), LINKS, "buckets", bucket, "delivery", "links");
     }
 
     @Command(name = "reveal", description = "Show a link's URL again.")
@@ -136,7 +130,7 @@ public final class DeliveryCommand extends Noun {
             @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Revoke the link " + id + " of the bucket " + bucket + "?");
-        return tell("DELETE", "buckets", bucket, "delivery", "links", id);
+        return submit("DELETE", "buckets", bucket, "delivery", "links", id);
     }
 
     @Command(
@@ -150,13 +144,7 @@ public final class DeliveryCommand extends Noun {
     @Command(name = "keys", description = "List the signing keys, without their secrets.")
     int keys(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
-        return listPages(
-                Map.of(),
-                SIGNING_KEYS,
-                "buckets",
-                bucket,
-                "delivery",
-                "keys");
+        return listPages(Map.of(), SIGNING_KEYS, "buckets", bucket, "delivery", "keys");
     }
 
     @Command(name = "delete-key", description = "Delete a signing key, which revokes all links that it signed.")
@@ -168,7 +156,7 @@ public final class DeliveryCommand extends Noun {
         confirmation.ask(
                 admin,
                 "Delete the signing key " + id + " of the bucket " + bucket + ", and revoke all links that it signed?");
-        return tell("DELETE", "buckets", bucket, "delivery", "keys", id);
+        return submit("DELETE", "buckets", bucket, "delivery", "keys", id);
     }
 
     @Command(name = "purge", description = "Make every gateway drop a bucket's objects from its cache.")

@@ -87,12 +87,12 @@ public final class DomainCommand extends Noun {
     int removeCertificate(@Parameters(paramLabel = "DOMAIN") String name, @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Delete the certificate of " + name + " and its private key?");
-        return tell("DELETE", "domains", name, "certificate");
+        return submit("DELETE", "domains", name, "certificate");
     }
 
     @Command(name = "remove", aliases = "delete", description = "Remove a domain from its bucket.")
     int remove(@Parameters(paramLabel = "DOMAIN") String name, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Remove the domain " + name + ", with its certificate if it has one?");
-        return tell("DELETE", "domains", name);
+        return submit("DELETE", "domains", name);
     }
 }

@@ -209,7 +209,7 @@ public final class EventCommand extends Noun {
     int testTarget(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             client.waitUpTo(PATIENCE);
-            client.tell("POST", owner.path(name, "test"));
+            client.submit("POST", owner.path(name, "test"));
         }
         if (!admin.printsJson()) {
             admin.print("The target has acknowledged the test event.");
@@ -275,7 +275,7 @@ public final class EventCommand extends Noun {
     int removeTarget(@Parameters(paramLabel = "NAME") String name, @Mixin Owner owner, @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Remove the target " + name + " and its credentials?");
-        return tell("DELETE", owner.path(name));
+        return submit("DELETE", owner.path(name));
     }
 
     @Command(

@@ -37,7 +37,7 @@ public final class InventoryCommand extends Noun {
     @Command(name = "run", description = "Order a report now. It is made in the background.")
     int run(@Parameters(paramLabel = "BUCKET") String bucket, @Parameters(paramLabel = "ID") String id)
             throws AdminFailure {
-        tell("POST", "buckets", bucket, "inventories", id, "run");
+        submit("POST", "buckets", bucket, "inventories", id, "run");
         if (!admin.printsJson()) {
             admin.print(
                     "The report is ordered. 'coffer admin inventory list " + bucket + "' shows when it is complete.");

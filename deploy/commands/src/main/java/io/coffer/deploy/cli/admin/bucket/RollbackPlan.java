@@ -57,7 +57,8 @@ public record RollbackPlan(RollbackRoutes.RollbackPlan total) {
                 sum.missingVersions() + page.missingVersions(),
                 sum.altered() + page.altered(),
                 sum.restoredBytes() + page.restoredBytes(),
-                Stream.concat(sum.examples().stream(), page.examples().stream().limit(room)).toList(),
+                Stream.concat(sum.examples().stream(), page.examples().stream().limit(room))
+                        .toList(),
                 sum.changedSettings(),
                 sum.disabledRules(),
                 sum.blocksPublicAccess(),
@@ -94,7 +95,8 @@ public record RollbackPlan(RollbackRoutes.RollbackPlan total) {
             admin.print("  Added objects to delete: " + total.added());
             admin.print("  Older versions and delete markers to bring back: " + total.missingVersions());
         }
-        admin.print("  Data to restore: " + DataSize.ofBytes(total.restoredBytes()).rounded());
+        admin.print(
+                "  Data to restore: " + DataSize.ofBytes(total.restoredBytes()).rounded());
         if (total.altered() > 0) {
             admin.print("  Versions with later tags, ACLs, metadata or weaker locks, which are not rolled back: "
                     + total.altered());
@@ -103,8 +105,8 @@ public record RollbackPlan(RollbackRoutes.RollbackPlan total) {
             admin.print("  Later uploads are aborted, and later versions are removed when their locks end.");
         }
         if (!total.disabledRules().isEmpty()) {
-            admin.print(
-                    "  Lifecycle rules to disable, because they could delete the data again: " + Table.printable(String.join(",", total.disabledRules())));
+            admin.print("  Lifecycle rules to disable, because they could delete the data again: "
+                    + Table.printable(String.join(",", total.disabledRules())));
         }
         if (total.blocksPublicAccess()) {
             admin.print(

@@ -156,9 +156,7 @@ public final class RollbackWatch {
     }
 
     private void printFurtherRollbacks(RollbackStatus status) {
-        if (status.into().isEmpty()
-                && status.keepsDates()
-                && status.restoredBytes() > 0) {
+        if (status.into().isEmpty() && status.keepsDates() && status.restoredBytes() > 0) {
             admin.print(
                     "The objects have their earlier dates. If a program mirrors the bucket by dates alone, give them new ones:\n  coffer admin bucket rollback "
                             + text(status.bucket()) + " --new-dates --to " + text(status.to())

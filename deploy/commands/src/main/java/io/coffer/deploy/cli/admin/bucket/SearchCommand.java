@@ -144,6 +144,6 @@ public final class SearchCommand extends Noun {
             name = "disable",
             description = "Switch the search index of a bucket off. Its rows are deleted in the background.")
     int disable(@Parameters(paramLabel = "BUCKET") String bucket) throws AdminFailure {
-        return tell("DELETE", "buckets", bucket, INDEX);
+        return submit("DELETE", "buckets", bucket, INDEX);
     }
 }

@@ -47,7 +47,8 @@ final class ViewCommand {
             throws AdminFailure {
         Map<String, Object> wanted = Noun.given("name", name, "at", at, "lifetime", lifetime);
         try (AdminClient client = buckets.admin.client()) {
-            buckets.admin.printWithoutEmptyTexts(client.post(wanted, "buckets", bucket, "views").asObject());
+            buckets.admin.printWithoutEmptyTexts(
+                    client.post(wanted, "buckets", bucket, "views").asObject());
         }
         return 0;
     }
@@ -69,6 +70,6 @@ final class ViewCommand {
         confirmation.ask(
                 buckets.admin,
                 "Delete the view " + view + "? If its moment has left the window, it cannot be made again.");
-        return buckets.tell("DELETE", "views", view);
+        return buckets.submit("DELETE", "views", view);
     }
 }

@@ -50,8 +50,8 @@ public final class WebsiteCommand extends Noun {
             long corrected = 0;
             String after = "";
             do {
-                AdminClient.Page page =
-                        client.page(fix ? "POST" : "GET", Map.of("after", after), "buckets", bucket, "website", "types");
+                AdminClient.Page page = client.page(
+                        fix ? "POST" : "GET", Map.of("after", after), "buckets", bucket, "website", "types");
                 for (WrongType file : Answers.readAll(WrongType.class, page.items())) {
                     wrong++;
                     corrected += file.corrected() ? 1 : 0;
@@ -72,15 +72,13 @@ public final class WebsiteCommand extends Noun {
             return;
         }
         report.hosts.forEach(host -> admin.print("Address: " + host + " (on the ports of S3)"));
-        report.problems
-                .forEach(problem -> admin.print("Problem: " + problem.replaceAll("\\p{Cc}", "?")));
+        report.problems.forEach(problem -> admin.print("Problem: " + problem.replaceAll("\\p{Cc}", "?")));
         long wrong = report.wrong;
         if (wrong > 0) {
             admin.write(WRONG_TYPES.format(report.wrongTypes));
             admin.print(
                     fix
-                            ? "Corrected content types: "
-                                    + report.corrected + " of " + wrong + "."
+                            ? "Corrected content types: " + report.corrected + " of " + wrong + "."
                             : "Files with a content type that browsers may refuse: " + wrong
                                     + ". --fix-types corrects them.");
         } else if (report.problems.isEmpty()) {

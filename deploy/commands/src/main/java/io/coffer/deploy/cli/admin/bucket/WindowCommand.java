@@ -60,7 +60,13 @@ final class WindowCommand implements Callable<Integer> {
 
     /** The lines that describe a window to a person. */
     private record Description(
-            String bucket, String window, String earliest, long keptVersions, long keptBytes, String deleted, String warning) {}
+            String bucket,
+            String window,
+            String earliest,
+            long keptVersions,
+            long keptBytes,
+            String deleted,
+            String warning) {}
 
     @Override
     public Integer call() throws AdminFailure {
@@ -112,14 +118,13 @@ final class WindowCommand implements Callable<Integer> {
                     !window.deleted().isEmpty()
                             ? "\nThe bucket is kept until about " + from + "."
                             : "\nThe change to %s waits until about %s, because no single key can give up kept data early.\nUntil then the window stays at %s. Setting that length again withdraws the change."
-                                    .formatted(
-                                            span(window.nextLengthSeconds()),
-                                            from,
-                                            span(window.lengthSeconds())));
+                                    .formatted(span(window.nextLengthSeconds()), from, span(window.lengthSeconds())));
         }
     }
 
     static String span(long seconds) {
-        return seconds == 0 ? "off" : Durations.print(Duration.ofSeconds(seconds)).replace(" ", "");
+        return seconds == 0
+                ? "off"
+                : Durations.print(Duration.ofSeconds(seconds)).replace(" ", "");
     }
 }

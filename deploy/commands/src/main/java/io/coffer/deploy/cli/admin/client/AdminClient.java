@@ -111,7 +111,7 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /** Sends a request without a body, and ignores its answer. */
-    public void tell(String method, String... path) throws AdminFailure {
+    public void submit(String method, String... path) throws AdminFailure {
         ask(method, Map.of(), path);
     }
 

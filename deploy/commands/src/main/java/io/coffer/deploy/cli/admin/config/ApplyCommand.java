@@ -50,7 +50,7 @@ public final class ApplyCommand implements Callable<Integer> {
         state.warning().ifPresent(admin::warn);
         try (Store store = s3.open(admin)) {
             Plan plan = state.plan(store, replaceSecrets, admin::progress);
-            plan.changes().forEach(change -> tell(change.text()));
+            plan.changes().forEach(change -> print(change.text()));
             boolean applied = false;
             try {
                 applied = apply(plan);
@@ -71,7 +71,7 @@ public final class ApplyCommand implements Callable<Integer> {
         long size = plan.size();
         String changes = size + (size == 1 ? " change" : " changes");
         if (size == 0 || dryRun) {
-            tell(size == 0 ? "There is nothing to change." : "Without --dry-run, this makes " + changes + ".");
+            print(size == 0 ? "There is nothing to change." : "Without --dry-run, this makes " + changes + ".");
             return !dryRun;
         }
         confirm(changes);
@@ -83,7 +83,7 @@ public final class ApplyCommand implements Callable<Integer> {
             throw new AdminFailure("stopped after " + (begun.get() - 1) + " of " + changes + ", and can be run again: "
                     + e.getMessage());
         }
-        tell("Made " + changes + ".");
+        print("Made " + changes + ".");
         return true;
     }
 
@@ -94,7 +94,7 @@ public final class ApplyCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(String line) {
+    private void print(String line) {
         if (!admin.printsJson()) {
             admin.print(line);
         }

@@ -92,13 +92,13 @@ public final class CertificateCommand extends Noun {
             if (admin.printsJson()) {
                 admin.print(new Switched(changes.authority(), changes.keys(), state.pins()));
             } else {
-                tell(changes.authority(), changes.keys(), state.pins());
+                printChanges(changes.authority(), changes.keys(), state.pins());
             }
         }
         return 0;
     }
 
-    private void tell(boolean authority, boolean keys, List<CertificatePin> pins) {
+    private void printChanges(boolean authority, boolean keys, List<CertificatePin> pins) {
         if (keys) {
             admin.write(
                     "The default host keys of SFTP change, and so does a self-signed certificate (keys/certificate.pem). Give their clients the new ones.\n");
@@ -160,7 +160,7 @@ public final class CertificateCommand extends Noun {
     @Command(name = "remove", aliases = "delete", description = "Remove an installed certificate, by one of its names.")
     int remove(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Remove the installed certificate for " + name + " and its private key?");
-        return tell("DELETE", "certificates", "installed", name);
+        return submit("DELETE", "certificates", "installed", name);
     }
 
     @Command(name = "renew", description = "Order a certificate by ACME now, or retry a failed order without waiting.")

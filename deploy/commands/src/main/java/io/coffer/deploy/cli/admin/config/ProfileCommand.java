@@ -145,7 +145,7 @@ public final class ProfileCommand extends Noun {
     @Command(name = "retire", description = "Retire a custom profile. Levels that use it keep it.")
     int retire(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Retire the profile " + name + "?");
-        return tell("DELETE", "profiles", name);
+        return submit("DELETE", "profiles", name);
     }
 
     private static boolean isProfile(String name) {

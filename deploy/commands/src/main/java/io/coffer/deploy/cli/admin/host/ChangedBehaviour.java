@@ -91,8 +91,8 @@ final class ChangedBehaviour {
         for (ListedBucket bucket : Answers.readAll(ListedBucket.class, page.items())) {
             String name = bucket.name();
             try {
-                String policy = client.get(Delivery.class, "buckets", name, "delivery")
-                        .effectivePolicy();
+                String policy =
+                        client.get(Delivery.class, "buckets", name, "delivery").effectivePolicy();
                 if (policy.equals("public")) {
                     published.add(name);
                 }

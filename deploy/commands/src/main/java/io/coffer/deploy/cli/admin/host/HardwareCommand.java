@@ -67,8 +67,7 @@ public final class HardwareCommand extends Noun {
         String ask(AdminClient client) throws AdminFailure;
     }
 
-    private int show(String path, Function<HostNames, Columns<?>> columns, Explanation ifEmpty)
-            throws AdminFailure {
+    private int show(String path, Function<HostNames, Columns<?>> columns, Explanation ifEmpty) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode items = client.list(Map.of(), path);
             if (items.isEmpty() && !admin.printsJson()) {

@@ -78,7 +78,7 @@ public final class NodeCommand {
                 @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
-            tellForced(force, "POST", "nodes", node, "drain");
+            submitForced(force, "POST", "nodes", node, "drain");
             return drainHasBegun(
                     admin,
                     "Follow a dataserver with 'coffer admin disk drains'.\n"
@@ -88,7 +88,7 @@ public final class NodeCommand {
         @Command(name = "undrain", description = "Cancel a drain, and return the node to service.")
         int undrain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
-            return tell("POST", "nodes", node, "undrain");
+            return submit("POST", "nodes", node, "undrain");
         }
 
         @Command(name = "maintain", description = "Let a node be down for a time without a rebuild.")
@@ -109,7 +109,7 @@ public final class NodeCommand {
         @Command(name = "resume", description = "End the maintenance of a node.")
         int resume(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
-            return tell("POST", "nodes", node, "resume");
+            return submit("POST", "nodes", node, "resume");
         }
 
         @Command(
@@ -117,7 +117,7 @@ public final class NodeCommand {
                 description = "Declare a dataserver that is down lost, and rebuild its data on other nodes now.")
         int lost(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
-            return tell("POST", "nodes", node, "lost");
+            return submit("POST", "nodes", node, "lost");
         }
 
         @Command(name = "remove", description = "Remove an empty node from the cluster permanently.")
@@ -127,7 +127,7 @@ public final class NodeCommand {
                 throws AdminFailure {
             confirmation.ask(
                     admin, "Remove the node " + node + " permanently? It can never join again with its present data.");
-            return tell("DELETE", "nodes", node);
+            return submit("DELETE", "nodes", node);
         }
     }
 
@@ -184,13 +184,13 @@ public final class NodeCommand {
                         "Put a metaserver into use. Up to five metaservers then have every group; more share the groups.")
         int add(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
-            return tell("POST", "metaservers", node);
+            return submit("POST", "metaservers", node);
         }
 
         @Command(name = "remove", description = "Drain a metaserver and remove it from every group.")
         int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
-            return tell("DELETE", "metaservers", node);
+            return submit("DELETE", "metaservers", node);
         }
     }
 
@@ -242,7 +242,7 @@ public final class NodeCommand {
                 @Parameters(paramLabel = "DISK", description = DISK) String disk,
                 @Option(names = "--off", description = "Turn it off.") boolean off)
                 throws AdminFailure {
-            return tell(off ? "DELETE" : "PUT", "disks", disk, "locate");
+            return submit(off ? "DELETE" : "PUT", "disks", disk, "locate");
         }
 
         @Command(name = "drain", description = "Move a disk's data to other disks, and place no new data on it.")
@@ -250,7 +250,7 @@ public final class NodeCommand {
                 @Parameters(paramLabel = "DISK", description = DISK) String disk,
                 @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
-            tellForced(force, "POST", "disks", disk, "drain");
+            submitForced(force, "POST", "disks", disk, "drain");
             return drainHasBegun(admin, "'coffer admin disk drains' shows its progress.");
         }
 
@@ -323,7 +323,7 @@ public final class NodeCommand {
 
         @Command(name = "undrain", description = "Cancel a drain, and return the disk to service.")
         int undrain(@Parameters(paramLabel = "DISK", description = DISK) String disk) throws AdminFailure {
-            return tell("POST", "disks", disk, "undrain");
+            return submit("POST", "disks", disk, "undrain");
         }
 
         @Command(
@@ -364,7 +364,7 @@ public final class NodeCommand {
         int lost(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
                 throws AdminFailure {
             confirmation.ask(admin, "Declare the disk " + disk + " permanently lost, with all data on it?");
-            return tell("POST", "disks", disk, "replace");
+            return submit("POST", "disks", disk, "replace");
         }
 
         @Command(
@@ -391,7 +391,7 @@ public final class NodeCommand {
         int remove(@Parameters(paramLabel = "DISK", description = DISK) String disk, @Mixin Confirmation confirmation)
                 throws AdminFailure {
             confirmation.ask(admin, "Remove the disk " + disk + " from the cluster permanently?");
-            return tell("DELETE", "disks", disk);
+            return submit("DELETE", "disks", disk);
         }
     }
 }

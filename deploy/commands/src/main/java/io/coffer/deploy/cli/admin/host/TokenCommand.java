@@ -66,6 +66,6 @@ public final class TokenCommand extends Noun {
     @Command(name = "delete", description = "Revoke a token.")
     int delete(@Parameters(paramLabel = "ID") String id, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Revoke the token " + id + "?");
-        return tell("DELETE", "tokens", id);
+        return submit("DELETE", "tokens", id);
     }
 }

@@ -49,7 +49,8 @@ public final class HistoryCommand extends Noun {
     public Integer call() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             JsonNode history = Objects.requireNonNull(client.ask("GET", Map.of("last", last, "step", step), "history"));
-            List<HistoryPoint> points = Answers.read(HistoryRange.class, history).points();
+            List<HistoryPoint> points =
+                    Answers.read(HistoryRange.class, history).points();
             admin.write(
                     admin.printsJson()
                             ? JsonMapper.shared().writeValueAsString(points) + '\n'

@@ -77,11 +77,11 @@ public final class JobCommand extends Noun {
             name = "pause",
             description = "Pause a job in every process until it is resumed. The pause survives restarts.")
     int pause(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
-        return tell("POST", "jobs", job, "pause");
+        return submit("POST", "jobs", job, "pause");
     }
 
     @Command(name = "resume", description = "Let a paused job continue.")
     int resume(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
-        return tell("POST", "jobs", job, "resume");
+        return submit("POST", "jobs", job, "resume");
     }
 }

@@ -9,16 +9,16 @@ import io.coffer.common.backup.DamagedException;
 import io.coffer.common.backup.ExpiryRule;
 import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.unit.DataSize;
-import io.coffer.deploy.cli.shared.BackupOptions;
 import io.coffer.deploy.backup.BackupPlace;
 import io.coffer.deploy.backup.BackupProof;
 import io.coffer.deploy.backup.S3Location;
-import io.coffer.deploy.cli.server.RestoreCommand;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Columns;
 import io.coffer.deploy.cli.admin.shared.Confirmation;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.cli.server.RestoreCommand;
+import io.coffer.deploy.cli.shared.BackupOptions;
 import io.coffer.deploy.client.Answers;
 import io.coffer.gateway.api.admin.backup.BackupOperations.ListedBackup;
 import java.io.IOException;
@@ -163,7 +163,7 @@ public final class BackupCommand extends Noun {
                             : "a schedule is set as a whole: give PLACE, --every, and --last or --days");
         }
         if (off) {
-            return tell("DELETE", "backup", "schedule");
+            return submit("DELETE", "backup", "schedule");
         }
         try (AdminClient client = admin.client()) {
             if (sets) {
@@ -356,7 +356,8 @@ public final class BackupCommand extends Noun {
                 admin.progress("Verifying backup " + (results.size() + 1) + " of " + ids.size() + ": " + one);
                 try {
                     proof.verify(repository.read(one));
-                    results.add(new StoredBackup(one, repository.noteVerified(one).toString(), ""));
+                    results.add(
+                            new StoredBackup(one, repository.noteVerified(one).toString(), ""));
                     if (!admin.printsJson()) {
                         admin.print(one + " is whole");
                     }

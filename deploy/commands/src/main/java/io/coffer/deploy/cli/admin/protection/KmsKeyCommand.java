@@ -1,9 +1,9 @@
 package io.coffer.deploy.cli.admin.protection;
 
-import io.coffer.deploy.cli.shared.CommandFamily;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Columns;
+import io.coffer.deploy.cli.shared.CommandFamily;
 import io.coffer.gateway.api.admin.storage.MasterKeyOperations.ListedMasterKey;
 import io.coffer.gateway.api.admin.storage.MasterKeyOperations.Rewrap;
 import java.util.List;
@@ -109,11 +109,11 @@ final class KmsKeyCommand extends CommandFamily {
 
     @Command(name = "disable", description = "Disable a key, so that its objects cannot be used.")
     int disable(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
-        return kms.tell("POST", "kms", "keys", id, "disable");
+        return kms.submit("POST", "kms", "keys", id, "disable");
     }
 
     @Command(name = "enable", description = "Enable a disabled key.")
     int enable(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
-        return kms.tell("POST", "kms", "keys", id, "enable");
+        return kms.submit("POST", "kms", "keys", id, "enable");
     }
 }

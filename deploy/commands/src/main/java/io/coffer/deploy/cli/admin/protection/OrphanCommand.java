@@ -18,12 +18,14 @@ import picocli.CommandLine.Parameters;
 public final class OrphanCommand extends Noun {
     @Command(name = "list", description = "List the disks with orphan chunks, and the reasons for keeping them.")
     int list() throws AdminFailure {
-        return listByHost("orphans", names -> Columns.of(ListedOrphans.class)
-                .add("disk", orphans -> names.disk(orphans.node(), orphans.path(), orphans.diskId()))
-                .add("reason", ListedOrphans::reason)
-                .add("state", ListedOrphans::state)
-                .add("chunks", ListedOrphans::chunks)
-                .bytes("bytes", ListedOrphans::bytes));
+        return listByHost(
+                "orphans",
+                names -> Columns.of(ListedOrphans.class)
+                        .add("disk", orphans -> names.disk(orphans.node(), orphans.path(), orphans.diskId()))
+                        .add("reason", ListedOrphans::reason)
+                        .add("state", ListedOrphans::state)
+                        .add("chunks", ListedOrphans::chunks)
+                        .bytes("bytes", ListedOrphans::bytes));
     }
 
     @Command(name = "delete", description = "Delete the orphan chunks now listed for a disk. This cannot be undone.")
@@ -35,6 +37,6 @@ public final class OrphanCommand extends Noun {
                 admin,
                 "Delete the orphan chunks of the disk " + disk
                         + "? After a restore, they may be the only copy of newer objects.");
-        return tell("DELETE", "orphans", disk);
+        return submit("DELETE", "orphans", disk);
     }
 }

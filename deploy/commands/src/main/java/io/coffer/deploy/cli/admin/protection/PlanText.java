@@ -23,8 +23,8 @@ final class PlanText {
 
     static String of(JsonNode answer) {
         Plan plan = Answers.read(Plan.class, answer);
-        StringBuilder text = new StringBuilder(
-                Table.of(answer.deepCopy().asObject().removeIf(JsonNode::isArray)));
+        StringBuilder text =
+                new StringBuilder(Table.of(answer.deepCopy().asObject().removeIf(JsonNode::isArray)));
         if (plan.losses() != null) {
             text.append("\nHow many domains of a healthy store may be lost at once, whichever they are:\n")
                     .append(table(plan.losses()));

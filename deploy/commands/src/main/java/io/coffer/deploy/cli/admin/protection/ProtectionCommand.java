@@ -118,7 +118,7 @@ public final class ProtectionCommand extends Noun {
             @Mixin Confirmation confirmation)
             throws AdminFailure {
         confirmation.ask(admin, "Delete the protection policy " + name + "?");
-        return tell("DELETE", PROTECTION, POLICIES, name);
+        return submit("DELETE", PROTECTION, POLICIES, name);
     }
 
     @Command(name = "plan", description = "Show a policy's capacity, failure tolerance and durability in this cluster.")

@@ -32,7 +32,9 @@ public final class RecoveryKeyCommand extends Noun {
 
                 Store it away from the cluster, and guard it like the root key.
                 Then prove that with '%s'.%s""".formatted(
-                created.key(), CONFIRM, created.replacement() ? "\nUntil then, only the earlier key opens the backup." : "");
+                        created.key(),
+                        CONFIRM,
+                        created.replacement() ? "\nUntil then, only the earlier key opens the backup." : "");
     }
 
     @Command(

@@ -34,7 +34,9 @@ public final class RepairCommand extends Noun {
             }
             RepairJson status = Answers.read(RepairJson.class, answer);
             ObjectNode shown = answer.asObject()
-                    .put("bytesPerSecond", DataSize.ofBytes(status.bytesPerSecond()).rounded());
+                    .put(
+                            "bytesPerSecond",
+                            DataSize.ofBytes(status.bytesPerSecond()).rounded());
             if (status.secondsLeft() < 0) {
                 shown.put("secondsLeft", "unknown");
             }

@@ -84,6 +84,6 @@ public final class VerificationCommand extends Noun {
 
     @Command(name = "cancel", description = "Stop the verification and keep its findings.")
     int cancel() throws AdminFailure {
-        return tell("DELETE", "verification");
+        return submit("DELETE", "verification");
     }
 }

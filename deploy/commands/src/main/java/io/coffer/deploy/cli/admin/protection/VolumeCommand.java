@@ -31,16 +31,20 @@ public final class VolumeCommand extends Noun {
 
     @Command(name = "list", description = "List all volumes.")
     int list() throws AdminFailure {
-        return listByHost("volumes", names -> Columns.of(ListedVolume.class)
-                .add("volume id", ListedVolume::volumeId)
-                .add("epoch", ListedVolume::epoch)
-                .add("policy", ListedVolume::policy)
-                .add("scheme", ListedVolume::scheme)
-                .add("state", ListedVolume::state)
-                .add("behind", ListedVolume::behind)
-                .add("members", volume -> volume.members().stream()
-                        .map(member -> names.node(member.node()))
-                        .toList()));
+        return listByHost(
+                "volumes",
+                names -> Columns.of(ListedVolume.class)
+                        .add("volume id", ListedVolume::volumeId)
+                        .add("epoch", ListedVolume::epoch)
+                        .add("policy", ListedVolume::policy)
+                        .add("scheme", ListedVolume::scheme)
+                        .add("state", ListedVolume::state)
+                        .add("behind", ListedVolume::behind)
+                        .add(
+                                "members",
+                                volume -> volume.members().stream()
+                                        .map(member -> names.node(member.node()))
+                                        .toList()));
     }
 
     @Command(
@@ -51,8 +55,7 @@ public final class VolumeCommand extends Noun {
         try (AdminClient client = admin.client()) {
             String after = "";
             do {
-                LostObjects page =
-                        client.post(LostObjects.class, given("after", after), "lost-volumes", "objects");
+                LostObjects page = client.post(LostObjects.class, given("after", after), "lost-volumes", "objects");
                 for (LostVersion object : page.objects()) {
                     admin.print(admin.printsJson() ? VerifyText.jsonLine("object", object) : VerifyText.lost(object));
                 }

@@ -102,7 +102,7 @@ public final class AdoptCommand extends Noun {
         JsonNode answer;
         ListedAdoption status;
         try (AdminClient client = admin.client()) {
-            client.tell("POST", "buckets", bucket, "adoption", "prove");
+            client.submit("POST", "buckets", bucket, "adoption", "prove");
             do {
                 Thread.sleep(POLL);
                 answer = client.get("buckets", bucket, "adoption");
@@ -134,7 +134,7 @@ public final class AdoptCommand extends Noun {
         if (prove(bucket) != 0) {
             return 1;
         }
-        tell("POST", "buckets", bucket, "adoption", "finish");
+        submit("POST", "buckets", bucket, "adoption", "finish");
         return awaitEnd(bucket, "The adoption is finished. The old store is no longer used for this bucket.");
     }
 

@@ -41,8 +41,7 @@ record BucketComparison(
         do {
             Map<String, Object> asked = Noun.given("destination", destination, "after", after);
             asked.put("content", content);
-            ComparedPage page =
-                    client.post(ComparedPage.class, asked, "buckets", bucket, "replication", "verify");
+            ComparedPage page = client.post(ComparedPage.class, asked, "buckets", bucket, "replication", "verify");
             equal += page.equal();
             bytes += page.bytes();
             for (ComparedVersion version : page.findings()) {

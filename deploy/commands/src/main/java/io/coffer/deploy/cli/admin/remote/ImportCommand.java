@@ -5,10 +5,10 @@ import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.shared.Noun;
+import io.coffer.deploy.client.StoreClient;
 import io.coffer.deploy.minio.ImportReport;
 import io.coffer.deploy.minio.MinioExport;
 import io.coffer.deploy.minio.MinioImport;
-import io.coffer.deploy.client.StoreClient;
 import io.coffer.gateway.api.admin.key.KeyJson.CreatedKey;
 import io.coffer.gateway.api.admin.key.KeyJson.ListedKey;
 import io.coffer.gateway.api.admin.route.Sender;
@@ -115,7 +115,8 @@ public final class ImportCommand extends Noun {
                         "while the second factor is required, only the root imports into its own account: run this with a key of the root, or give another --account");
             }
         }
-        CreatedKey key = client.post(CreatedKey.class, Map.of("account", account, "description", KEY_DESCRIPTION), "keys");
+        CreatedKey key =
+                client.post(CreatedKey.class, Map.of("account", account, "description", KEY_DESCRIPTION), "keys");
         return admin.target(region).withKey(key.accessKey(), key.secretKey());
     }
 
@@ -142,7 +143,7 @@ public final class ImportCommand extends Noun {
     private static void deleteOwnKeys(AdminClient client, String account) throws AdminFailure {
         for (ListedKey key : client.list(ListedKey.class, Map.of("account", account), "keys")) {
             if (key.description().equals(KEY_DESCRIPTION)) {
-                client.tell("DELETE", "keys", key.accessKey());
+                client.submit("DELETE", "keys", key.accessKey());
             }
         }
     }

@@ -57,7 +57,9 @@ public final class Namesakes {
             List<MinioExport> exports, AdminClient client, StoreClient.Target admin, String account)
             throws AdminFailure {
         Namesakes search = new Namesakes(
-                client, admin, client.get(ListedAccount.class, "accounts", account).accountId());
+                client,
+                admin,
+                client.get(ListedAccount.class, "accounts", account).accountId());
         for (MinioExport export : exports) {
             search.compare(export);
         }
@@ -74,14 +76,12 @@ public final class Namesakes {
             }
         });
         Set<String> importedGroups = new HashSet<>();
-        for (Map.Entry<String, JsonNode> entry : 
+        for (Map.Entry<String, JsonNode> entry :
                 existing("users", ListedUser.class, ListedUser::name, users).entrySet()) {
             String name = entry.getKey();
             ShownUser user = client.get(ShownUser.class, "accounts", account, "users", name);
             if (isImported(user, entry.getValue().path("secretKey").asString(""), exported)) {
-                user.groups().stream()
-                        .filter(exported.groupsOf(name)::contains)
-                        .forEach(importedGroups::add);
+                user.groups().stream().filter(exported.groupsOf(name)::contains).forEach(importedGroups::add);
             } else {
                 found.add("the user " + name);
             }
@@ -99,8 +99,9 @@ public final class Namesakes {
         NavigableMap<String, JsonNode> policies = export.entries(MinioExport.POLICIES);
         Map<String, JsonNode> documents = new HashMap<>();
         policies.forEach((name, document) -> documents.put(PolicyImport.nameIfChanged(name), document));
-        for (Map.Entry<String, JsonNode> policy :
-                existing("policies", ListedPolicy.class, ListedPolicy::name, documents).entrySet()) {
+        for (Map.Entry<String, JsonNode> policy : existing(
+                        "policies", ListedPolicy.class, ListedPolicy::name, documents)
+                .entrySet()) {
             ShownPolicy present = client.get(ShownPolicy.class, "accounts", account, "policies", policy.getKey());
             if (isOfOthers(present, policy.getValue(), exported)) {
                 found.add("the policy " + policy.getKey());

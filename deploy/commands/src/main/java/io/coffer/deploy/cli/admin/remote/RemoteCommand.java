@@ -164,7 +164,7 @@ public final class RemoteCommand extends Noun {
 
     @Command(name = "free", description = "Take a bucket of a remote from its accounts. Its objects stay there.")
     int free(@Parameters(paramLabel = "REMOTE/BUCKET") String place) throws AdminFailure {
-        return tell("DELETE", pathOf(place));
+        return submit("DELETE", pathOf(place));
     }
 
     private String[] pathOf(String place) {
@@ -177,7 +177,7 @@ public final class RemoteCommand extends Noun {
 
     @Command(name = "test", description = "Fail unless the remote answers and knows its keys.")
     int test(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
-        tell("POST", "remotes", name, "test");
+        submit("POST", "remotes", name, "test");
         if (!admin.printsJson()) {
             admin.print("The remote answers and knows its keys.");
         }
@@ -187,6 +187,6 @@ public final class RemoteCommand extends Noun {
     @Command(name = "remove", description = "Remove a remote. Changes that are to be replicated to it keep waiting.")
     int remove(@Parameters(paramLabel = "NAME") String name, @Mixin Confirmation confirmation) throws AdminFailure {
         confirmation.ask(admin, "Remove the remote " + name + " and its credentials?");
-        return tell("DELETE", "remotes", name);
+        return submit("DELETE", "remotes", name);
     }
 }

@@ -90,9 +90,14 @@ public final class ReplicationCommand extends Noun {
             List<ListedReplication> all = Answers.readAll(ListedReplication.class, items);
             for (ListedReplication one : all) {
                 printFailed(
-                        admin, one.bucket() + " to " + one.destination(), one.warnings(), one.failed(), one.moreFailed());
+                        admin,
+                        one.bucket() + " to " + one.destination(),
+                        one.warnings(),
+                        one.failed(),
+                        one.moreFailed());
             }
-            if (!admin.printsJson() && all.stream().anyMatch(one -> !one.warnings().isEmpty())) {
+            if (!admin.printsJson()
+                    && all.stream().anyMatch(one -> !one.warnings().isEmpty())) {
                 admin.print(
                         "\nWarnings stay until the destination is tried again. After a correction, repeat 'coffer admin replication start', or store the rules again.");
             }

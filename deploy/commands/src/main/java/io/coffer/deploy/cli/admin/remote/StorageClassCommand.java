@@ -85,19 +85,19 @@ public final class StorageClassCommand extends Noun {
             name = "recall",
             description = "Close a class, and move its objects back to the policies of their buckets.")
     int recall(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
-        return tell("POST", TIERS, name, "recall");
+        return submit("POST", TIERS, name, "recall");
     }
 
     @Command(name = "resume", description = "End a recall, and let the class take objects again.")
     int resume(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
-        return tell("POST", TIERS, name, "resume");
+        return submit("POST", TIERS, name, "resume");
     }
 
     @Command(
             name = "take-over",
             description = "Become the owner of a remote tier again after a restore of the metadata.")
     int takeOver(@Parameters(paramLabel = "CLASS") String name) throws AdminFailure {
-        return tell("POST", TIERS, name, "take-over");
+        return submit("POST", TIERS, name, "take-over");
     }
 
     @Command(name = "sweep", description = "Search a remote tier for orphans, and for lost and archived objects, now.")

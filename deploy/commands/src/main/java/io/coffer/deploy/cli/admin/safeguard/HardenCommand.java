@@ -52,7 +52,7 @@ public final class HardenCommand extends Noun {
     public Integer call() throws AdminFailure {
         try (AdminClient client = admin.client()) {
             if (boundTargets) {
-                client.tell("POST", "backup-target-bounds");
+                client.submit("POST", "backup-target-bounds");
             }
             List<HardeningCheck> checks = show(client);
             if (!missing(checks).isEmpty()) {

@@ -89,7 +89,7 @@ final class HardenDialogue {
         offerFor(
                 "target-bounds",
                 "Give backup targets a quota, and refuse holds and locks of more than 400 days in them? You can change both for each target.",
-                () -> client.tell("POST", "backup-target-bounds"));
+                () -> client.submit("POST", "backup-target-bounds"));
         longestRetention();
         if (isMissing("second-factor") || isMissing("approvals")) {
             operators();

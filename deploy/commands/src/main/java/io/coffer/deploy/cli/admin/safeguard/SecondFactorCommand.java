@@ -112,8 +112,8 @@ public final class SecondFactorCommand extends Noun {
         confirmation.ask(admin, "Replace the recovery codes? The present ones stop working.");
         try (AdminClient client = admin.client()) {
             JsonNode answer = admin.sessions()
-                    .untilAccepted(
-                            () -> client.sendWith("POST", person.query(), proof(client, person), PATH, "recovery-codes"));
+                    .untilAccepted(() ->
+                            client.sendWith("POST", person.query(), proof(client, person), PATH, "recovery-codes"));
             printCodes(Answers.read(RecoveryCodes.class, answer));
         }
         return 0;
@@ -141,7 +141,8 @@ public final class SecondFactorCommand extends Noun {
     private Map<String, Object> proof(AdminClient client, Person person) throws AdminFailure {
         SecondFactorState state = Answers.read(SecondFactorState.class, client.getWith(person.query(), PATH));
         boolean own = state.enrolled()
-                && state.serial().equals(client.get(SecondFactorState.class, PATH).serial());
+                && state.serial()
+                        .equals(client.get(SecondFactorState.class, PATH).serial());
         return given(
                 "oneTimeCode", own ? admin.sessions().code("Code of your present device, or a recovery code") : "");
     }

@@ -45,7 +45,8 @@ record RenewalStart(Invocation admin, List<String> trust, boolean yes, boolean d
         try (AdminClient client = admin.client()) {
             RenewalPlan plan = Answers.read(
                     RenewalPlan.class, client.getWith(Map.of("trust", trust), "secrets", "renewal", "plan"));
-            // The renewal gets the addresses that the plan shows, so an intruder gains nothing by changing the cluster map now.
+            // The renewal gets the addresses that the plan shows, so an intruder gains nothing by changing the cluster
+            // map now.
             List<String> hosts = plan.trusted().stream()
                     .map(host -> host.name() + "=" + host.address())
                     .toList();

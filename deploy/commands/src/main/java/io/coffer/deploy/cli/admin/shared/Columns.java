@@ -119,7 +119,8 @@ public final class Columns<T extends Record> {
     private static String text(@Nullable Object value) {
         return switch (value) {
             case null -> Table.printable("");
-            // A list of one empty text, such as the prefix of a whole bucket, differs from an empty list, which is a dash.
+            // A list of one empty text, such as the prefix of a whole bucket, differs from an empty list, which is a
+            // dash.
             case Collection<?> items when items.equals(List.of("")) -> "";
             case Collection<?> items ->
                 Table.printable(items.stream().map(String::valueOf).collect(Collectors.joining(",")));

@@ -47,8 +47,8 @@ public final class HostNames {
 
     /** The state of a disk, or UNREACHABLE while its node is down. The API keeps the last state that the disk has reported, which may be stale then. */
     public static String state(ListedDisk disk, List<ListedNode> nodes) {
-        boolean isDown = nodes.stream()
-                .anyMatch(node -> node.nodeId().equals(disk.nodeId()) && DOWN.contains(node.state()));
+        boolean isDown =
+                nodes.stream().anyMatch(node -> node.nodeId().equals(disk.nodeId()) && DOWN.contains(node.state()));
         return isDown && !disk.state().equals("FAILED") ? "UNREACHABLE" : disk.state();
     }
 

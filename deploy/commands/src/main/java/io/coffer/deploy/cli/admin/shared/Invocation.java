@@ -1,12 +1,12 @@
 package io.coffer.deploy.cli.admin.shared;
 
-import io.coffer.deploy.cli.shared.Progress;
 import io.coffer.deploy.cli.admin.client.AdminClient;
 import io.coffer.deploy.cli.admin.client.AdminFailure;
 import io.coffer.deploy.cli.admin.client.CodeOption;
 import io.coffer.deploy.cli.admin.client.CodeSessions;
 import io.coffer.deploy.cli.admin.client.Connection;
 import io.coffer.deploy.cli.admin.client.Terminal;
+import io.coffer.deploy.cli.shared.Progress;
 import io.coffer.deploy.client.Answers;
 import io.coffer.deploy.client.StoreClient;
 import java.io.PrintWriter;
@@ -172,7 +172,12 @@ public abstract class Invocation {
 
     /** Prints a document: as JSON, or line by line without the members that are empty texts. */
     public void printWithoutEmptyTexts(ObjectNode document) {
-        print(json ? document : document.deepCopy().removeIf(value -> value.isString() && value.asString().isEmpty()));
+        print(
+                json
+                        ? document
+                        : document.deepCopy()
+                                .removeIf(value ->
+                                        value.isString() && value.asString().isEmpty()));
     }
 
     /** Writes to standard error, so that it also appears beside JSON. */

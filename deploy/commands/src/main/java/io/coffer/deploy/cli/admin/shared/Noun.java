@@ -8,7 +8,6 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,10 +91,10 @@ public abstract class Noun implements Callable<Integer> {
     }
 
     public final int delete(boolean force, String... path) throws AdminFailure {
-        return tellForced(force, "DELETE", path);
+        return submitForced(force, "DELETE", path);
     }
 
-    public final int tellForced(boolean force, String method, String... path) throws AdminFailure {
+    public final int submitForced(boolean force, String method, String... path) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             if (force) {
                 admin.progress("Waiting for the store to finish");
@@ -149,7 +148,7 @@ public abstract class Noun implements Callable<Integer> {
     public final int removeFrom(String[] whole, String warning, String... part) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             Optional<JsonNode> before = lookUp(client, whole);
-            client.tell("DELETE", part);
+            client.submit("DELETE", part);
             if (before.isPresent() && before.equals(lookUp(client, whole))) {
                 admin.warn(warning);
             }
@@ -166,9 +165,9 @@ public abstract class Noun implements Callable<Integer> {
         }
     }
 
-    public final int tell(String method, String... path) throws AdminFailure {
+    public final int submit(String method, String... path) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            client.tell(method, path);
+            client.submit(method, path);
         }
         return 0;
     }

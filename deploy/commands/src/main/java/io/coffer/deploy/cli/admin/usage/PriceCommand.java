@@ -113,9 +113,7 @@ public final class PriceCommand extends Noun {
 
     @Command(name = "list", description = "List the price lists. Each applies until the next one begins.")
     int list() throws AdminFailure {
-        return list(
-                "prices",
-                COLUMNS);
+        return list("prices", COLUMNS);
     }
 
     @Command(name = "set", description = "Set prices from a month on, and keep the others that apply to it.")

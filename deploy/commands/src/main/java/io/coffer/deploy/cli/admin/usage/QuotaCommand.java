@@ -36,10 +36,7 @@ public final class QuotaCommand extends LimitsNoun {
 
     @Command(name = "list", description = "List quotas with their use.")
     int list() throws AdminFailure {
-        return listPages(
-                Map.of(),
-                COLUMNS,
-                "quotas");
+        return listPages(Map.of(), COLUMNS, "quotas");
     }
 
     @Command(name = "show", description = "Show a quota with its use.")

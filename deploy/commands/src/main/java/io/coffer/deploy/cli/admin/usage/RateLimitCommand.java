@@ -48,10 +48,7 @@ public final class RateLimitCommand extends LimitsNoun {
 
     @Command(name = "list", description = "List rate limits with their present use. All values are per second.")
     int list() throws AdminFailure {
-        return listPages(
-                Map.of(),
-                COLUMNS,
-                "rate-limits");
+        return listPages(Map.of(), COLUMNS, "rate-limits");
     }
 
     @Command(name = "show", description = "Show a rate limit with its present use. All values are per second.")

@@ -89,7 +89,20 @@ final class Usage {
 
         BucketUsage asBucket(String name) {
             return new BucketUsage(
-                    name, ownerId, owner, "", objects, versions, deleteMarkers, uploads, bytes, keptVersions, keptBytes, false, null, null);
+                    name,
+                    ownerId,
+                    owner,
+                    "",
+                    objects,
+                    versions,
+                    deleteMarkers,
+                    uploads,
+                    bytes,
+                    keptVersions,
+                    keptBytes,
+                    false,
+                    null,
+                    null);
         }
     }
 
@@ -116,7 +129,8 @@ final class Usage {
                         bucket -> bucket.owner() + ' ' + bucket.ownerId(), TreeMap::new, Collectors.toList()));
         List<Sum> accounts = order.sort(
                 byOwner.values().stream()
-                        .map(owned -> Sum.of(owned.getFirst().owner(), owned.getFirst().ownerId(), owned))
+                        .map(owned -> Sum.of(
+                                owned.getFirst().owner(), owned.getFirst().ownerId(), owned))
                         .toList(),
                 Sum::bytes,
                 Sum::objects);
@@ -132,6 +146,7 @@ final class Usage {
     }
 
     private static <T extends Record> void printTable(Invocation admin, Columns<T> columns, List<T> rows, T total) {
-        admin.write(columns.format(Stream.concat(rows.stream(), Stream.of(total)).toList()));
+        admin.write(
+                columns.format(Stream.concat(rows.stream(), Stream.of(total)).toList()));
     }
 }

@@ -25,7 +25,8 @@ import tools.jackson.databind.node.ArrayNode;
         name = "usage",
         description = "Show the present usage of each bucket, and the total. Its commands report on periods.")
 public final class UsageCommand extends Noun {
-    private static final Columns<UsageRow> BY_TENANT = Columns.of(UsageRow.class).add("tenant", UsageRow::tenant);
+    private static final Columns<UsageRow> BY_TENANT =
+            Columns.of(UsageRow.class).add("tenant", UsageRow::tenant);
     private static final Columns<UsageRow> BY_ACCOUNT = BY_TENANT.add("account", UsageRow::account);
     private static final Columns<UsageRow> BY_BUCKET = BY_ACCOUNT.add("bucket", UsageRow::bucket);
     private static final Columns<UsageRow> BY_TIME = Columns.of(UsageRow.class).add("start", UsageRow::start);

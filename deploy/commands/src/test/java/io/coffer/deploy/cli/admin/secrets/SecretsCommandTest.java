@@ -307,7 +307,8 @@ final class SecretsCommandTest extends AdminCommandFixture {
     @Test
     void theStatusOfTheStoreHasALineWhileARenewalRuns() {
         answers.put(
-                "GET /v1/status", "{\"capacity\":{},\"renewal\":{\"stepNumber\":2,\"steps\":9,\"stepWords\":\"go on\"}}");
+                "GET /v1/status",
+                "{\"capacity\":{},\"renewal\":{\"stepNumber\":2,\"steps\":9,\"stepWords\":\"go on\"}}");
         laterAnswers.put("GET /v1/status", "{\"capacity\":{},\"renewal\":null}");
 
         assertThat(run("status")).isZero();

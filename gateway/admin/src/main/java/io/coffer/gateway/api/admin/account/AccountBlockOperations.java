@@ -5,8 +5,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.access.auth.AccountBlocks;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
@@ -29,10 +29,10 @@ final class AccountBlockOperations {
     private final AccountBlocks blocks;
     private final AccountDocuments ofOperators;
 
-    AccountBlockOperations(AdminScopeCheck reach, AdminParts parts) {
+    AccountBlockOperations(AdminScopeCheck reach, AdminDependencies dependencies) {
         this.reach = reach;
-        this.blocks = new AccountBlocks(parts.metadata(), parts.clock());
-        this.ofOperators = new AccountDocuments(parts.metadata(), ValueNames.ACCOUNT_OPERATOR_BLOCK);
+        this.blocks = new AccountBlocks(dependencies.metadata(), dependencies.clock());
+        this.ofOperators = new AccountDocuments(dependencies.metadata(), ValueNames.ACCOUNT_OPERATOR_BLOCK);
     }
 
     AccountJson.AccountBlock get(AdminRequest request) throws AdminException, RefusedException, RequestException {

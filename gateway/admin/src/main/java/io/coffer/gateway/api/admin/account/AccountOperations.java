@@ -23,8 +23,8 @@ import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Page;
@@ -68,15 +68,15 @@ final class AccountOperations {
     private final Suspensions suspensions;
     private final AdminScopeCheck reach;
 
-    AccountOperations(AdminParts parts, AdminScopeCheck reach, Federation federation, Holdings holdings) {
-        this.buckets = parts.buckets();
-        this.windows = new RecoveryWindows(parts.metadata(), buckets);
-        this.accounts = parts.accounts();
-        this.identities = parts.identities();
+    AccountOperations(AdminDependencies dependencies, AdminScopeCheck reach, Federation federation, Holdings holdings) {
+        this.buckets = dependencies.buckets();
+        this.windows = new RecoveryWindows(dependencies.metadata(), buckets);
+        this.accounts = dependencies.accounts();
+        this.identities = dependencies.identities();
         this.federation = federation;
         this.quotas = holdings.quotas();
         this.holdings = holdings;
-        this.suspensions = new Suspensions(parts);
+        this.suspensions = new Suspensions(dependencies);
         this.reach = reach;
     }
 

@@ -7,7 +7,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.admin.route.Access;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -26,18 +26,18 @@ public final class AccountRoutes {
     private AccountRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts,
+            AdminDependencies dependencies,
             AdminScopeCheck reach,
             Federation federation,
             NewBuckets newBuckets,
             Quotas quotas,
             UsageReports usage) {
-        Holdings holdings = new Holdings(parts, quotas, usage);
+        Holdings holdings = new Holdings(dependencies, quotas, usage);
         return Stream.of(
-                        tenants(new TenantOperations(parts, reach, holdings)),
-                        accounts(new AccountOperations(parts, reach, federation, holdings)),
+                        tenants(new TenantOperations(dependencies, reach, holdings)),
+                        accounts(new AccountOperations(dependencies, reach, federation, holdings)),
                         accountSettings(
-                                new AccountBlockOperations(reach, parts),
+                                new AccountBlockOperations(reach, dependencies),
                                 new AccountOwnershipOperations(reach, newBuckets)))
                 .flatMap(List::stream)
                 .toList();

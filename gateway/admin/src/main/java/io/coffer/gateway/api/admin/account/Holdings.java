@@ -7,8 +7,8 @@ import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.usage.Hours;
 import io.coffer.common.metadata.usage.UsageFilter;
 import io.coffer.common.metadata.usage.UsageSubject;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,7 +26,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the sizes and quotas for a list of tenants or accounts, without a query for each row. Thread-safe. */
-record Holdings(AdminParts parts, Quotas quotas, UsageReports usage) {
+record Holdings(AdminDependencies dependencies, Quotas quotas, UsageReports usage) {
     static final String STORED =
             "With details: the bytes as quotas count them. Without a quota, it is the last recorded size.";
     static final String QUOTA = "With details: the limit on bytes of its own quota, if there is one.";
@@ -66,7 +66,7 @@ record Holdings(AdminParts parts, Quotas quotas, UsageReports usage) {
 
     private Function<QuotaHolder, Holding> read(String tenant, Set<QuotaHolder> rows, UsageReports.By by)
             throws RefusedException, RequestException {
-        int hour = Hours.of(parts.clock().millis());
+        int hour = Hours.of(dependencies.clock().millis());
         UsagePeriod now = new UsagePeriod(Hours.start(hour), Hours.start(hour + 1));
         UsageFilter filter = new UsageFilter(UsageSubject.CLUSTER, tenant, "", "");
         Map<QuotaHolder, Long> sizes = new HashMap<>();

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.gateway.access.identity.Tenants;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -25,9 +25,9 @@ public final class TenantOperations {
     private final Holdings holdings;
     private final AdminScopeCheck reach;
 
-    TenantOperations(AdminParts parts, AdminScopeCheck reach, Holdings holdings) {
+    TenantOperations(AdminDependencies dependencies, AdminScopeCheck reach, Holdings holdings) {
         this.holdings = holdings;
-        this.tenants = parts.identities().tenants();
+        this.tenants = dependencies.identities().tenants();
         this.reach = reach;
     }
 

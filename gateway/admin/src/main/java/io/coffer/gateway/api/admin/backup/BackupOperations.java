@@ -14,8 +14,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.text.SecretText;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
@@ -42,11 +42,11 @@ public final class BackupOperations {
     private final Peers peers;
     private final InstantSource clock;
 
-    BackupOperations(AdminParts parts, BackupJobs backups, Peers peers) {
+    BackupOperations(AdminDependencies dependencies, BackupJobs backups, Peers peers) {
         this.peers = peers;
-        this.metadata = parts.metadata();
+        this.metadata = dependencies.metadata();
         this.jobs = backups;
-        this.clock = parts.clock();
+        this.clock = dependencies.clock();
     }
 
     public record ListedBackup(

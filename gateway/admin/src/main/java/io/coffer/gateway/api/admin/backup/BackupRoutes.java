@@ -6,7 +6,7 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.backup.job.BackupJobs;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.inspect.StoredBackups;
@@ -17,8 +17,8 @@ import java.util.List;
 public final class BackupRoutes {
     private BackupRoutes() {}
 
-    public static List<Route> of(AdminParts parts, BackupJobs jobs, Peers peers) {
-        BackupOperations backups = new BackupOperations(parts, jobs, peers);
+    public static List<Route> of(AdminDependencies dependencies, BackupJobs jobs, Peers peers) {
+        BackupOperations backups = new BackupOperations(dependencies, jobs, peers);
         Field[] order = {
             Field.name("location", "An absolute path on the metaserver's host, or s3://BUCKET/PREFIX.")
                     .needed(),

@@ -8,8 +8,8 @@ import io.coffer.common.backup.disk.DiskBackups;
 import io.coffer.common.backup.disk.RecoveryKey;
 import io.coffer.common.backup.disk.RecoveryKeys;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** The routes for the key of the backup on the data disks. None deletes that backup, switches it off, or shows a key twice. */
-public record RecoveryKeyRoutes(AdminParts parts, DiskBackups backups, BooleanSupplier isCluster) {
+public record RecoveryKeyRoutes(AdminDependencies dependencies, DiskBackups backups, BooleanSupplier isCluster) {
     public record CreatedRecoveryKey(
             @Meaning("It is never shown again.") String key,
 

@@ -18,7 +18,7 @@ import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
 import io.coffer.gateway.api.admin.monitoring.ListedCause;
 import io.coffer.gateway.api.admin.monitoring.ToleratedFailures;
 import io.coffer.gateway.api.admin.renewal.RenewalJson;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
@@ -46,7 +46,7 @@ final class ClusterOperations {
     private final long startedMillis;
 
     ClusterOperations(
-            AdminParts parts,
+            AdminDependencies dependencies,
             DiskOperations disks,
             ClusterHealth health,
             Supplier<Optional<String>> readiness,
@@ -55,8 +55,8 @@ final class ClusterOperations {
         this.health = health;
         this.readiness = readiness;
         this.version = version;
-        this.metadata = parts.metadata();
-        this.clock = parts.clock();
+        this.metadata = dependencies.metadata();
+        this.clock = dependencies.clock();
         this.startedMillis = clock.millis();
     }
 

@@ -10,7 +10,7 @@ import io.coffer.gateway.api.admin.backup.BackupRoutes;
 import io.coffer.gateway.api.admin.hardware.DiskOperations;
 import io.coffer.gateway.api.admin.hardware.HardwareRoutes;
 import io.coffer.gateway.api.admin.hardware.RestartOperations;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.verify.VerifyRoutes;
@@ -43,25 +43,28 @@ public final class ClusterRoutes {
             Authenticator authenticator) {}
 
     public static List<Route> of(
-            AdminParts parts,
+            AdminDependencies dependencies,
             OwnProcess own,
             Verifier verifier,
             BackupJobs backupJobs,
             Peers peers,
             ClusterHealth health) {
-        DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks(), health.hardware());
-        ClusterOperations cluster = new ClusterOperations(parts, disks, health, own.readiness(), own.version());
+        DiskOperations disks = new DiskOperations(dependencies.metadata(), dependencies.disks(), health.hardware());
+        ClusterOperations cluster = new ClusterOperations(dependencies, disks, health, own.readiness(), own.version());
         return Stream.of(
-                        health(cluster, new RepairOperations(parts)),
+                        health(cluster, new RepairOperations(dependencies)),
                         List.of(VerifyRoutes.onDemand(verifier)),
-                        RebalanceOperations.routes(parts),
-                        HardwareRoutes.of(parts, health, own.copied(), own.authenticator(), own.authority()),
-                        VerifyRoutes.of(parts, verifier),
-                        BackupRoutes.of(parts, backupJobs, peers),
-                        jobs(new JobOperations(parts)),
-                        new RestartOperations(parts).routes(),
+                        RebalanceOperations.routes(dependencies),
+                        HardwareRoutes.of(dependencies, health, own.copied(), own.authenticator(), own.authority()),
+                        VerifyRoutes.of(dependencies, verifier),
+                        BackupRoutes.of(dependencies, backupJobs, peers),
+                        jobs(new JobOperations(dependencies)),
+                        new RestartOperations(dependencies).routes(),
                         upgrades(new UpgradeOperations(
-                                parts.metadata(), parts.identities().principals(), own.copied(), health)))
+                                dependencies.metadata(),
+                                dependencies.identities().principals(),
+                                own.copied(),
+                                health)))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -9,8 +9,8 @@ import io.coffer.common.job.JobStore;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
@@ -27,13 +27,13 @@ import java.util.function.ToLongFunction;
 
 /** The background jobs of the whole cluster, combined from the stored reports of the processes that are up. Thread-safe. */
 public final class JobOperations {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final MetadataService metadata;
     private final JobStore<RequestException> store;
 
-    JobOperations(AdminParts parts) {
-        this.parts = parts;
-        this.metadata = parts.metadata();
+    JobOperations(AdminDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.metadata = dependencies.metadata();
         this.store = new JobStore<>(metadata);
     }
 
@@ -156,8 +156,8 @@ public final class JobOperations {
 
     private List<NodeReport> reports() throws RefusedException, RequestException {
         ClusterMap map = metadata.clusterMap();
-        return RepairSurvey.ask(map, parts.disks())
-                .withChecks(store.reports(map), map, parts.clock().millis())
+        return RepairSurvey.ask(map, dependencies.disks())
+                .withChecks(store.reports(map), map, dependencies.clock().millis())
                 .entrySet()
                 .stream()
                 .map(one -> new NodeReport(one.getKey().label(), one.getValue()))

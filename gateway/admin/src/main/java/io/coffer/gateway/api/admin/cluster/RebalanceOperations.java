@@ -14,7 +14,7 @@ import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.placement.RebalancePlan;
 import io.coffer.common.placement.RebalancePlanner;
 import io.coffer.common.placement.RebalancePreference;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Route;
@@ -30,7 +30,7 @@ public final class RebalanceOperations {
     /** The most moves that a plan lists. */
     private static final int MAX_MOVES = 1000;
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final MetadataService metadata;
     private final CostlyResults<RebalancePreference, Advised> plans;
 
@@ -87,14 +87,14 @@ public final class RebalanceOperations {
             @Meaning("The node and the path of the disk.") String from,
             String to) {}
 
-    private RebalanceOperations(AdminParts parts) {
-        this.parts = parts;
-        this.metadata = parts.metadata();
-        this.plans = new CostlyResults<>(parts.clock());
+    private RebalanceOperations(AdminDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.metadata = dependencies.metadata();
+        this.plans = new CostlyResults<>(dependencies.clock());
     }
 
-    static List<Route> routes(AdminParts parts) {
-        RebalanceOperations rebalance = new RebalanceOperations(parts);
+    static List<Route> routes(AdminDependencies dependencies) {
+        RebalanceOperations rebalance = new RebalanceOperations(dependencies);
         String choices =
                 "spread: no move narrows the spread of a volume. space: moves may narrow it, within the placement rule.";
         return List.of(
@@ -135,7 +135,7 @@ public final class RebalanceOperations {
     private RebalancePreview preview(String label) throws RefusedException, RequestException {
         RebalancePreference preference = label.isEmpty() ? RebalancePreference.read(metadata) : parse(label);
         ClusterMap newest = metadata.clusterMap();
-        MemberSizes sizes = new MemberSizes(RepairSurvey.ask(newest, parts.disks()).answers().values().stream()
+        MemberSizes sizes = new MemberSizes(RepairSurvey.ask(newest, dependencies.disks()).answers().values().stream()
                 .flatMap(List::stream)
                 .toList());
         Advised advised = plans.get(preference, () -> {

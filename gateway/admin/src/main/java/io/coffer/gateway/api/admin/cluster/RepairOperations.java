@@ -3,7 +3,7 @@ package io.coffer.gateway.api.admin.cluster;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.repair.StandInBacklog;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.health.RepairSurvey;
@@ -11,12 +11,12 @@ import io.coffer.gateway.store.metadata.MetadataService;
 
 /** Repair in the admin interface: gathers what the map, the dataservers and the bucket groups know about it. Thread-safe. */
 final class RepairOperations {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final MetadataService metadata;
 
-    RepairOperations(AdminParts parts) {
-        this.parts = parts;
-        this.metadata = parts.metadata();
+    RepairOperations(AdminDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.metadata = dependencies.metadata();
     }
 
     RepairJson status(AdminRequest request) throws RefusedException, RequestException {
@@ -24,7 +24,7 @@ final class RepairOperations {
         StandInBacklog standIns = RepairSurvey.standIns(metadata, map, metadata.silent(map.bucketGroups()));
         return RepairJson.of(
                 map,
-                RepairSurvey.ask(map, parts.disks()).outlook(map, standIns),
-                parts.clock().millis());
+                RepairSurvey.ask(map, dependencies.disks()).outlook(map, standIns),
+                dependencies.clock().millis());
     }
 }

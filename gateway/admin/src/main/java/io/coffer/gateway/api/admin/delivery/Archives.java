@@ -3,10 +3,10 @@ package io.coffer.gateway.api.admin.delivery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Download;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.core.cache.Recent;
@@ -23,12 +23,12 @@ import java.util.List;
 
 /** Downloads a folder, or some of its entries, as an archive with the caller's rights. Thread-safe. */
 final class Archives {
-    private final AdminParts parts;
-    private final DeliveryParts delivery;
+    private final AdminDependencies dependencies;
+    private final DeliveryDependencies delivery;
     private final Callers callers;
 
-    Archives(AdminParts parts, Callers callers, DeliveryParts delivery) {
-        this.parts = parts;
+    Archives(AdminDependencies dependencies, Callers callers, DeliveryDependencies delivery) {
+        this.dependencies = dependencies;
         this.delivery = delivery;
         this.callers = callers;
     }
@@ -115,12 +115,13 @@ final class Archives {
 
         /** An archive can take hours, and must not open further objects for a caller who was locked out meanwhile. */
         private void requireCaller() throws IOException {
-            long now = parts.clock().millis();
+            long now = dependencies.clock().millis();
             if (Math.abs(now - callerCheckedMillis) < Recent.MAX_AGE_MILLIS) {
                 return;
             }
             try {
-                if (!parts.identities()
+                if (!dependencies
+                        .identities()
                         .credentials()
                         .stands(request.caller().identity().standing().lineage())) {
                     throw new IOException("the key, user, account or tenant of an archive's caller is no longer valid");

@@ -18,8 +18,8 @@ import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.access.settings.Holder;
 import io.coffer.gateway.access.work.Issuers;
 import io.coffer.gateway.access.work.Need;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
@@ -48,20 +48,20 @@ public final class Callers {
     private static final String READ = "s3:GetObject";
     private static final String LIST = "s3:ListBucket";
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final KeyStore keys;
     private final AdminScopeCheck reach;
     private final NamedBuckets buckets;
     private final AccessCheck access;
     private final FolderAccess folders;
 
-    public Callers(AdminParts parts, AdminScopeCheck reach, KeyStore keys, AccessCheck access) {
-        this.parts = parts;
+    public Callers(AdminDependencies dependencies, AdminScopeCheck reach, KeyStore keys, AccessCheck access) {
+        this.dependencies = dependencies;
         this.keys = keys;
         this.reach = reach;
-        this.buckets = new NamedBuckets(parts, reach);
+        this.buckets = new NamedBuckets(dependencies, reach);
         this.access = access;
-        this.folders = new FolderAccess(access, parts.resources());
+        this.folders = new FolderAccess(access, dependencies.resources());
     }
 
     /** The caller of a request, at the bucket that its path names. NoSuchBucket. */
@@ -88,7 +88,7 @@ public final class Callers {
         return new Call(
                 request,
                 bucket,
-                parts.profiles().show(new Holder.OfBucket(bucket)).switches());
+                dependencies.profiles().show(new Holder.OfBucket(bucket)).switches());
     }
 
     /** One caller at one bucket. */
@@ -249,7 +249,7 @@ public final class Callers {
             List<Occasion> occasions = Occasion.samples(
                     pass.listing() ? Set.of(READ, LIST) : Set.of(READ),
                     signed.identity().rights(),
-                    parts.resources().policy(bucket),
+                    dependencies.resources().policy(bucket),
                     IpRange.parse(pass.address()).orElse(null),
                     signed.nowMillis(),
                     pass.expiresMillis() - 1);

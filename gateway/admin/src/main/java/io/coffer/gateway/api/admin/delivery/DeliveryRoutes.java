@@ -7,8 +7,8 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.ClientAddresses;
-import io.coffer.gateway.api.admin.route.AdminParts;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.domain.Domains;
@@ -24,13 +24,17 @@ public final class DeliveryRoutes {
     private DeliveryRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts, Callers callers, ClientAddresses addresses, Domains domains, DeliveryParts delivery) {
-        HostOperations hosts = new HostOperations(parts, callers, domains, delivery);
-        LinkBooks books = new LinkBooks(parts, delivery);
+            AdminDependencies dependencies,
+            Callers callers,
+            ClientAddresses addresses,
+            Domains domains,
+            DeliveryDependencies delivery) {
+        HostOperations hosts = new HostOperations(dependencies, callers, domains, delivery);
+        LinkBooks books = new LinkBooks(dependencies, delivery);
         return Stream.of(
-                        host(hosts, new Downloads(callers, delivery), new Archives(parts, callers, delivery)),
-                        links(new LinkOperations(parts, callers, hosts, books, addresses, delivery)),
-                        keys(new SigningKeyOperations(parts, callers, books, delivery.issuers())))
+                        host(hosts, new Downloads(callers, delivery), new Archives(dependencies, callers, delivery)),
+                        links(new LinkOperations(dependencies, callers, hosts, books, addresses, delivery)),
+                        keys(new SigningKeyOperations(dependencies, callers, books, delivery.issuers())))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -5,7 +5,7 @@ import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Download;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads an object through the admin interface: as it is stored now, past the cache, and whatever the delivery policy is. Thread-safe. */
 final class Downloads {
-    private final DeliveryParts delivery;
+    private final DeliveryDependencies delivery;
     private final Callers callers;
 
-    Downloads(Callers callers, DeliveryParts delivery) {
+    Downloads(Callers callers, DeliveryDependencies delivery) {
         this.delivery = delivery;
         this.callers = callers;
     }
@@ -59,7 +59,7 @@ final class Downloads {
 
     /** Authorises and opens one object. The caller sends or closes its body. */
     static S3Response read(
-            DeliveryParts delivery,
+            DeliveryDependencies delivery,
             AdminRequest request,
             Callers.Call call,
             Visit visit,

@@ -2,10 +2,10 @@ package io.coffer.gateway.api.admin.delivery;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
@@ -29,9 +29,9 @@ import java.util.regex.Pattern;
 public final class HostOperations {
     private static final Pattern HOST = Pattern.compile("(?i)https?://([^/:]+)");
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final Domains domains;
-    private final DeliveryParts delivery;
+    private final DeliveryDependencies delivery;
     private final Callers callers;
     private final PurgeOrders purges;
     private final PurgeHook hook;
@@ -59,12 +59,12 @@ public final class HostOperations {
             @Meaning("Whether it opens without a signed link.")
             boolean isPublic) {}
 
-    HostOperations(AdminParts parts, Callers callers, Domains domains, DeliveryParts delivery) {
-        this.parts = parts;
+    HostOperations(AdminDependencies dependencies, Callers callers, Domains domains, DeliveryDependencies delivery) {
+        this.dependencies = dependencies;
         this.domains = domains;
         this.delivery = delivery;
         this.callers = callers;
-        this.purges = new PurgeOrders(parts.metadata());
+        this.purges = new PurgeOrders(dependencies.metadata());
         this.hook = new PurgeHook(delivery.outbound());
     }
 
@@ -86,7 +86,9 @@ public final class HostOperations {
         }
         return describe(
                 call.bucket(),
-                parts.profiles().changeBucket(call.bucket(), layer -> layer.with(Switch.DELIVERY_POLICY, policy)));
+                dependencies
+                        .profiles()
+                        .changeBucket(call.bucket(), layer -> layer.with(Switch.DELIVERY_POLICY, policy)));
     }
 
     private Delivery describe(Bucket bucket, Switches switches) throws RequestException {
@@ -115,7 +117,7 @@ public final class HostOperations {
         String prefix = request.optional("prefix");
         Keys.check(prefix);
         purges.add(call.bucket(), prefix);
-        hook.tell(call.switches(), new PurgeHook.Notice(call.bucket().qualifiedName(), prefix, trustedAddress(call)));
+        hook.send(call.switches(), new PurgeHook.Notice(call.bucket().qualifiedName(), prefix, trustedAddress(call)));
     }
 
     /** A bucket's owner can set any address, even another tenant's. So that address counts only if it is at one of the bucket's own domains. */
@@ -124,7 +126,7 @@ public final class HostOperations {
         PublicAddresses addresses = delivery.addresses();
         String asked = addresses.of(bucket, call.switches()).orElse("");
         String given = addresses
-                .of(bucket, parts.profiles().ofOperators(bucket.owner()))
+                .of(bucket, dependencies.profiles().ofOperators(bucket.owner()))
                 .orElse("");
         Matcher host = HOST.matcher(asked);
         if (asked.equals(given) || !host.lookingAt()) {

@@ -3,8 +3,8 @@ package io.coffer.gateway.api.admin.delivery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.seal.Sealer;
-import io.coffer.gateway.api.admin.route.AdminParts;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
@@ -16,8 +16,8 @@ final class LinkBooks {
     /** Below what the metadata take for a document, which a thousand links with long keys could exceed. */
     private static final int MAX_BYTES = 1_000_000;
 
-    private final AdminParts parts;
-    private final DeliveryParts delivery;
+    private final AdminDependencies dependencies;
+    private final DeliveryDependencies delivery;
     private final Sealer sealer;
 
     @FunctionalInterface
@@ -25,8 +25,8 @@ final class LinkBooks {
         LinkBook of(LinkBook before) throws RequestException;
     }
 
-    LinkBooks(AdminParts parts, DeliveryParts delivery) {
-        this.parts = parts;
+    LinkBooks(AdminDependencies dependencies, DeliveryDependencies delivery) {
+        this.dependencies = dependencies;
         this.delivery = delivery;
         this.sealer = delivery.sealer();
     }
@@ -38,7 +38,7 @@ final class LinkBooks {
 
     /** Changes the book as it is stored by then, and drops the links that have ended. */
     void change(Bucket bucket, Change change) throws RequestException {
-        parts.buckets().change(bucket, DocumentKind.DELIVERY, before -> {
+        dependencies.buckets().change(bucket, DocumentKind.DELIVERY, before -> {
             LinkBook after =
                     change.of(before == null ? LinkBook.EMPTY : live(LinkBook.open(sealer, bucket.id(), before)));
             ByteBuffer sealed = after.seal(sealer, bucket.id());
@@ -50,14 +50,14 @@ final class LinkBooks {
     }
 
     private LinkBook live(LinkBook book) {
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         return book.withoutLinks(link -> link.pass().expiresMillis() <= now);
     }
 
     /** So many random bytes, in hexadecimal digits. */
     String random(int bytes) {
         byte[] random = new byte[bytes];
-        parts.secrets().nextBytes(random);
+        dependencies.secrets().nextBytes(random);
         return HexFormat.of().formatHex(random);
     }
 }

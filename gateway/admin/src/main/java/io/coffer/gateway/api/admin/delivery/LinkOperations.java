@@ -5,10 +5,10 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.key.ProgramKey;
 import io.coffer.gateway.access.work.Issuers;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
@@ -40,9 +40,9 @@ public final class LinkOperations {
     private static final Pattern LOOPBACK =
             Pattern.compile("(?i)https?://(([^/:]+\\.)?localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/");
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final ClientAddresses addresses;
-    private final DeliveryParts delivery;
+    private final DeliveryDependencies delivery;
     private final Callers callers;
     private final HostOperations hosts;
     private final LinkBooks books;
@@ -119,13 +119,13 @@ public final class LinkOperations {
     }
 
     LinkOperations(
-            AdminParts parts,
+            AdminDependencies dependencies,
             Callers callers,
             HostOperations hosts,
             LinkBooks books,
             ClientAddresses addresses,
-            DeliveryParts delivery) {
-        this.parts = parts;
+            DeliveryDependencies delivery) {
+        this.dependencies = dependencies;
         this.addresses = addresses;
         this.delivery = delivery;
         this.callers = callers;
@@ -136,7 +136,7 @@ public final class LinkOperations {
     MadeLink create(AdminRequest request) throws AdminException, RequestException {
         refuseBackupKey(request);
         Callers.Call call = callers.of(request);
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         Pass pass = pass(request, call, now);
         String password = request.optional("password");
         boolean guarded = request.has("password") || !pass.address().isEmpty();
@@ -145,7 +145,8 @@ public final class LinkOperations {
                     "a shared cache would check neither a password nor an address, so 'shared' goes with neither");
         }
         boolean isPublic = requireOpen(call, guarded);
-        String hash = request.has("password") ? parts.identities().passwords().hash(request.caller(), password) : "";
+        String hash =
+                request.has("password") ? dependencies.identities().passwords().hash(request.caller(), password) : "";
         String note = note(call, pass, isPublic);
         ListedLink link = new ListedLink(
                 books.random(ID_BYTES), books.random(SECRET_BYTES), pass, hash, now, call.asIssuer(delivery.issuers()));
@@ -259,7 +260,7 @@ public final class LinkOperations {
         if (!(call.isOfOwner() || call.isFullOperator()) || call.reads(key, null) == null) {
             throw Callers.lacking("s3:GetObject on the object, in the caller's own account");
         }
-        ObjectVersion version = parts.resources().version(call.bucket(), key, null);
+        ObjectVersion version = dependencies.resources().version(call.bucket(), key, null);
         Encryption encryption = version == null ? null : version.attributes().encryption();
         if (version != null && encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
             call.requireKeyOf(version);
@@ -285,7 +286,7 @@ public final class LinkOperations {
     }
 
     private String note(Callers.Call call, Pass pass, boolean isPublic) throws RequestException {
-        if (!pass.folder() && parts.resources().version(call.bucket(), pass.path(), null) == null) {
+        if (!pass.folder() && dependencies.resources().version(call.bucket(), pass.path(), null) == null) {
             return "No object has this key yet. If you mean a folder, end it with a slash.";
         }
 
@@ -355,7 +356,7 @@ public final class LinkOperations {
     }
 
     private void refuseBackupKey(AdminRequest request) throws AdminException, RequestException {
-        if (ProgramKey.hasSent(request.caller(), parts.identities())) {
+        if (ProgramKey.hasSent(request.caller(), dependencies.identities())) {
             throw AdminException.denied("the key of a backup program has no part in links");
         }
     }

@@ -33,7 +33,7 @@ final class PurgeHook {
     }
 
     /** 502 PurgeHookFailed unless the hook has taken the notice, so that the caller knows to purge again. */
-    void tell(Switches switches, Notice notice) throws AdminException {
+    void send(Switches switches, Notice notice) throws AdminException {
         String hook = switches.get(Switch.PURGE_HOOK);
         if (hook.isEmpty()) {
             return;

@@ -2,8 +2,8 @@ package io.coffer.gateway.api.admin.delivery;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.access.work.Issuers;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
@@ -24,7 +24,7 @@ public final class SigningKeyOperations {
     private static final int ID_BYTES = 4;
     private static final int SECRET_BYTES = 32;
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final Callers callers;
     private final LinkBooks books;
     private final Issuers issuers;
@@ -56,9 +56,9 @@ public final class SigningKeyOperations {
         }
     }
 
-    SigningKeyOperations(AdminParts parts, Callers callers, LinkBooks books, Issuers issuers) {
+    SigningKeyOperations(AdminDependencies dependencies, Callers callers, LinkBooks books, Issuers issuers) {
         this.issuers = issuers;
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.callers = callers;
         this.books = books;
     }
@@ -72,7 +72,7 @@ public final class SigningKeyOperations {
         SigningKey key = new SigningKey(
                 books.random(ID_BYTES),
                 books.random(SECRET_BYTES),
-                parts.clock().millis(),
+                dependencies.clock().millis(),
                 call.asIssuer(issuers),
                 call.decryptsAll());
         books.change(call.bucket(), book -> {

@@ -2,8 +2,8 @@ package io.coffer.gateway.api.admin.domain;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
@@ -40,9 +40,9 @@ public final class DomainOperations {
         Domain run() throws DomainException, RefusedException, RequestException;
     }
 
-    DomainOperations(AdminParts parts, Domains domains) {
+    DomainOperations(AdminDependencies dependencies, Domains domains) {
         this.domains = domains;
-        this.metadata = parts.metadata();
+        this.metadata = dependencies.metadata();
     }
 
     Page<ListedDomain> list(AdminRequest request) throws AdminException, RefusedException, RequestException {

@@ -4,7 +4,7 @@ import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.domain.Domains;
@@ -17,8 +17,8 @@ import java.util.List;
 public final class DomainRoutes {
     private DomainRoutes() {}
 
-    public static List<Route> of(AdminParts parts, Domains customDomains) {
-        DomainOperations domains = new DomainOperations(parts, customDomains);
+    public static List<Route> of(AdminDependencies dependencies, Domains customDomains) {
+        DomainOperations domains = new DomainOperations(dependencies, customDomains);
         Field certificate = Field.text("certificate", "The chain in PEM, the domain's certificate first.");
         Field key =
                 Field.text("key", "Its private key in PEM, unless the chain's text has it. It is never shown again.");
@@ -28,7 +28,7 @@ public final class DomainRoutes {
                                 "GET regions",
                                 READ_ONLY,
                                 "Lists the configured regions, and the sites that hold their data.")
-                        .lists(RegionOperations.ListedRegion.class, new RegionOperations(parts)::list),
+                        .lists(RegionOperations.ListedRegion.class, new RegionOperations(dependencies)::list),
                 route("ListDomains", "GET domains", READ_ONLY, "Lists the custom domains by name.")
                         .paged()
                         .lists(DomainOperations.ListedDomain.class, domains::list),

@@ -5,7 +5,7 @@ import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.VolumeKind;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
@@ -36,9 +36,9 @@ public final class RegionOperations {
                     "The sites in which volumes of that policy have members now; without a policy, those of all volumes.")
             List<String> sites) {}
 
-    RegionOperations(AdminParts parts) {
-        this.switches = parts.switches();
-        this.protections = parts.protections();
+    RegionOperations(AdminDependencies dependencies) {
+        this.switches = dependencies.switches();
+        this.protections = dependencies.protections();
     }
 
     Page<ListedRegion> list(AdminRequest request) throws RequestException {

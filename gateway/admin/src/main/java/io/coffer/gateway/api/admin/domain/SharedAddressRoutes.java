@@ -11,8 +11,8 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 
 /** The routes for the shared addresses and their name. Each answers with the whole state. */
 public final class SharedAddressRoutes {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final AddressWatch watch;
     private final Domains domains;
     private final BooleanSupplier inCluster;
@@ -53,16 +53,18 @@ public final class SharedAddressRoutes {
         }
     }
 
-    private SharedAddressRoutes(AdminParts parts, AddressWatch watch, Domains domains, BooleanSupplier inCluster) {
-        this.parts = parts;
+    private SharedAddressRoutes(
+            AdminDependencies dependencies, AddressWatch watch, Domains domains, BooleanSupplier inCluster) {
+        this.dependencies = dependencies;
         this.watch = watch;
         this.domains = domains;
         this.inCluster = inCluster;
-        this.stored = SharedAddresses.stored(parts.metadata());
+        this.stored = SharedAddresses.stored(dependencies.metadata());
     }
 
-    public static List<Route> of(AdminParts parts, AddressWatch watch, Domains domains, BooleanSupplier inCluster) {
-        SharedAddressRoutes routes = new SharedAddressRoutes(parts, watch, domains, inCluster);
+    public static List<Route> of(
+            AdminDependencies dependencies, AddressWatch watch, Domains domains, BooleanSupplier inCluster) {
+        SharedAddressRoutes routes = new SharedAddressRoutes(dependencies, watch, domains, inCluster);
         return List.of(
                 route(
                                 "GetSharedAddresses",
@@ -100,7 +102,8 @@ public final class SharedAddressRoutes {
         Optional<Integer> routerId =
                 request.has("routerId") ? Optional.of(request.count("routerId")) : Optional.empty();
         return change(current -> {
-            SharedAddresses next = current.with(address, routerId, parts.clock().millis());
+            SharedAddresses next =
+                    current.with(address, routerId, dependencies.clock().millis());
             if (current.find(address).isEmpty()) {
                 requireUsable(address);
             } else if (!next.equals(current)) {
@@ -147,7 +150,7 @@ public final class SharedAddressRoutes {
     }
 
     private List<String> nodeHosts() throws RequestException {
-        return parts.protections().currentMap().nodes().values().stream()
+        return dependencies.protections().currentMap().nodes().values().stream()
                 .filter(node -> !node.address().isEmpty())
                 .map(node -> HostPort.parse(node.address()).host())
                 .toList();
@@ -167,6 +170,7 @@ public final class SharedAddressRoutes {
 
     private SharedEndpoint describe(SharedAddresses shared) throws RequestException {
         return new SharedEndpoint(
-                shared.name(), ListedAddress.allOf(shared, parts.protections().currentMap()));
+                shared.name(),
+                ListedAddress.allOf(shared, dependencies.protections().currentMap()));
     }
 }

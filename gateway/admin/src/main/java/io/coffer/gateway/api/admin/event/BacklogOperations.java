@@ -7,8 +7,8 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.change.ChangeCursor;
 import io.coffer.common.metadata.change.ChangeLogsReply;
 import io.coffer.common.metadata.change.ChangeTotals;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -66,9 +66,9 @@ public final class BacklogOperations {
 
     private record Subscriber(BucketId bucket, String consumer) {}
 
-    BacklogOperations(AdminParts parts, AdminScopeCheck reach, BucketEvents events) {
+    BacklogOperations(AdminDependencies dependencies, AdminScopeCheck reach, BucketEvents events) {
         this.logs = events.logs();
-        this.buckets = new NamedBuckets(parts, reach);
+        this.buckets = new NamedBuckets(dependencies, reach);
     }
 
     EventBacklogs ofCluster(AdminRequest request) throws RefusedException, RequestException {

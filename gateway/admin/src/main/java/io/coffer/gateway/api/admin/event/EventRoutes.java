@@ -6,7 +6,7 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.api.admin.route.Access;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -43,9 +43,9 @@ public final class EventRoutes {
 
     private EventRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, BucketEvents events) {
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, BucketEvents events) {
         TargetOperations targets = new TargetOperations(reach, events);
-        BacklogOperations backlog = new BacklogOperations(parts, reach, events);
+        BacklogOperations backlog = new BacklogOperations(dependencies, reach, events);
         return List.of(
                 route("ListEventTargets", "GET event-targets", READ_ONLY, "Lists the event targets of the cluster.")
                         .query(DELIVERY)

@@ -13,8 +13,8 @@ import io.coffer.common.hardware.HardwareReport;
 import io.coffer.common.hardware.Sensor;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
@@ -67,8 +67,8 @@ public final class HardwareOperations {
             @Meaning("A value with its unit, or a state in words.")
             String reading) {}
 
-    HardwareOperations(AdminParts parts, ClusterHealth health) {
-        this.metadata = parts.metadata();
+    HardwareOperations(AdminDependencies dependencies, ClusterHealth health) {
+        this.metadata = dependencies.metadata();
         this.hardware = health.hardware();
     }
 

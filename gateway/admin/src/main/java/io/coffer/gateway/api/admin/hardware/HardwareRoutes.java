@@ -7,7 +7,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.api.admin.metadata.GroupListing;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.health.ClusterHealth;
@@ -30,21 +30,21 @@ public final class HardwareRoutes {
 
     /** @param copied whether every directory of a single-node deployment has a copy of the metadata */
     public static List<Route> of(
-            AdminParts parts,
+            AdminDependencies dependencies,
             ClusterHealth health,
             BooleanSupplier copied,
             Authenticator authenticator,
             Supplier<Optional<X509Certificate>> authority) {
-        MetadataService metadata = parts.metadata();
-        Drains drains = new Drains(metadata, parts.disks(), copied);
-        Maintenance maintenance = new Maintenance(metadata, parts.protections(), parts.clock());
-        Metaservers metaservers = new Metaservers(metadata, parts.protections());
+        MetadataService metadata = dependencies.metadata();
+        Drains drains = new Drains(metadata, dependencies.disks(), copied);
+        Maintenance maintenance = new Maintenance(metadata, dependencies.protections(), dependencies.clock());
+        Metaservers metaservers = new Metaservers(metadata, dependencies.protections());
         HostChanges hosts = new HostChanges(metadata, drains, metaservers);
-        DiskClasses classes = new DiskClasses(metadata, parts.protections(), drains);
+        DiskClasses classes = new DiskClasses(metadata, dependencies.protections(), drains);
 
         HardwareNames names = new HardwareNames(health.hardware());
-        DiskOperations disks = new DiskOperations(metadata, parts.disks(), health.hardware());
-        TokenOperations tokens = new TokenOperations(parts, authenticator, authority);
+        DiskOperations disks = new DiskOperations(metadata, dependencies.disks(), health.hardware());
+        TokenOperations tokens = new TokenOperations(dependencies, authenticator, authority);
         return Stream.of(
                         new HostOperations(metadata, hosts, maintenance, disks, tokens).routes(),
                         nodes(metadata, new MetaserverOperations(metadata, metaservers)),
@@ -55,7 +55,7 @@ public final class HardwareRoutes {
                                 new DrainOperations(metadata, drains, names),
                                 new MaintenanceOperations(metadata, maintenance)),
                         new DiskClassOperations(metadata, classes, names).routes(),
-                        new HardwareOperations(parts, health).routes())
+                        new HardwareOperations(dependencies, health).routes())
                 .flatMap(List::stream)
                 .toList();
     }

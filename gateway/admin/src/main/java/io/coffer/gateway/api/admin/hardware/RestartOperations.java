@@ -6,8 +6,8 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -20,10 +20,10 @@ import java.util.Set;
 
 /** Tells which hosts may be restarted now. A host consists of all nodes that have the same location. Thread-safe. */
 public final class RestartOperations {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
 
-    public RestartOperations(AdminParts parts) {
-        this.parts = parts;
+    public RestartOperations(AdminDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     public record ListedRestart(
@@ -49,10 +49,10 @@ public final class RestartOperations {
     }
 
     private Page<ListedRestart> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        ClusterMap map = parts.metadata().clusterMap();
+        ClusterMap map = dependencies.metadata().clusterMap();
         List<List<Node>> chosen = choose(map, request.parameter("host"), request.parameter("node"));
-        Set<GroupId> silent = parts.metadata().silent(map.groups().keySet());
-        String configured = parts.protections().configured();
+        Set<GroupId> silent = dependencies.metadata().silent(map.groups().keySet());
+        String configured = dependencies.protections().configured();
         return Page.all(chosen.stream()
                 .map(nodes -> {
                     RestartCheck.Result result = RestartCheck.of(map, nodes, silent, configured);

@@ -13,8 +13,8 @@ import io.coffer.common.rpc.JoinLine;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -51,12 +51,15 @@ public final class TokenOperations {
     private final InstantSource clock;
     private final SecureRandom random;
 
-    TokenOperations(AdminParts parts, Authenticator authenticator, Supplier<Optional<X509Certificate>> authority) {
-        this.metadata = parts.metadata();
+    TokenOperations(
+            AdminDependencies dependencies,
+            Authenticator authenticator,
+            Supplier<Optional<X509Certificate>> authority) {
+        this.metadata = dependencies.metadata();
         this.authenticator = authenticator;
         this.authority = authority;
-        this.clock = parts.clock();
-        this.random = parts.secrets();
+        this.clock = dependencies.clock();
+        this.random = dependencies.secrets();
     }
 
     public record CreatedToken(

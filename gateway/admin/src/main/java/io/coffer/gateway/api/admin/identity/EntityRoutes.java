@@ -12,7 +12,7 @@ import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.Entities;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -42,15 +42,18 @@ final class EntityRoutes {
     private EntityRoutes() {}
 
     static List<Route> of(
-            AdminParts parts, AdminScopeCheck reach, Federation federation, Supplier<KnownActions> known) {
-        NamedEntities named = new NamedEntities(parts, reach);
-        PolicyOperations policies = new PolicyOperations(parts, named);
-        InlinePolicyOperations inline = new InlinePolicyOperations(parts, named);
+            AdminDependencies dependencies,
+            AdminScopeCheck reach,
+            Federation federation,
+            Supplier<KnownActions> known) {
+        NamedEntities named = new NamedEntities(dependencies, reach);
+        PolicyOperations policies = new PolicyOperations(dependencies, named);
+        InlinePolicyOperations inline = new InlinePolicyOperations(dependencies, named);
         return Stream.of(
-                        users(new UserOperations(parts, named, reach, federation)),
-                        new SshKeyRoutes(parts, named).routes(),
-                        groups(new GroupOperations(parts, named)),
-                        roles(new RoleOperations(parts, named)),
+                        users(new UserOperations(dependencies, named, reach, federation)),
+                        new SshKeyRoutes(dependencies, named).routes(),
+                        groups(new GroupOperations(dependencies, named)),
+                        roles(new RoleOperations(dependencies, named)),
                         policies(policies, known),
                         attachments(policies, User.class),
                         attachments(policies, Group.class),

@@ -6,8 +6,8 @@ import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
@@ -20,8 +20,8 @@ final class GroupOperations {
     private final Entities entities;
     private final NamedEntities named;
 
-    GroupOperations(AdminParts parts, NamedEntities named) {
-        this.entities = parts.identities().entities();
+    GroupOperations(AdminDependencies dependencies, NamedEntities named) {
+        this.entities = dependencies.identities().entities();
         this.named = named;
     }
 

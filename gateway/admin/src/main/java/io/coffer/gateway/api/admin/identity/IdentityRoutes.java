@@ -2,7 +2,7 @@ package io.coffer.gateway.api.admin.identity;
 
 import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.federation.Federation;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.policy.KnownActions;
@@ -16,15 +16,15 @@ public final class IdentityRoutes {
     private IdentityRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts,
+            AdminDependencies dependencies,
             AdminScopeCheck reach,
             Federation federation,
             BrowserSessions browsers,
             Supplier<KnownActions> known) {
         return Stream.of(
-                        new PasswordRoutes(parts, reach, browsers).routes(),
-                        new SecondFactorRoutes(parts, reach, browsers).routes(),
-                        EntityRoutes.of(parts, reach, federation, known))
+                        new PasswordRoutes(dependencies, reach, browsers).routes(),
+                        new SecondFactorRoutes(dependencies, reach, browsers).routes(),
+                        EntityRoutes.of(dependencies, reach, federation, known))
                 .flatMap(List::stream)
                 .toList();
     }

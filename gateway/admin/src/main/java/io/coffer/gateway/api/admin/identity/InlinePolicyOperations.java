@@ -3,8 +3,8 @@ package io.coffer.gateway.api.admin.identity;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.PolicyHolder;
 import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Revisions;
@@ -16,8 +16,8 @@ final class InlinePolicyOperations {
     private final Entities entities;
     private final NamedEntities named;
 
-    InlinePolicyOperations(AdminParts parts, NamedEntities named) {
-        this.entities = parts.identities().entities();
+    InlinePolicyOperations(AdminDependencies dependencies, NamedEntities named) {
+        this.entities = dependencies.identities().entities();
         this.named = named;
     }
 

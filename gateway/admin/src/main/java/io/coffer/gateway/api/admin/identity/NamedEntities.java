@@ -9,8 +9,8 @@ import io.coffer.common.metadata.identity.PolicyHolder;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
@@ -28,8 +28,8 @@ public final class NamedEntities {
     private final Entities entities;
     private final AdminScopeCheck reach;
 
-    public NamedEntities(AdminParts parts, AdminScopeCheck reach) {
-        this.entities = parts.identities().entities();
+    public NamedEntities(AdminDependencies dependencies, AdminScopeCheck reach) {
+        this.entities = dependencies.identities().entities();
         this.reach = reach;
     }
 

@@ -13,8 +13,8 @@ import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Passwords;
 import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** The routes for the password of an account's root, and for the caller's own. Thread-safe. */
-record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions browsers) {
+record PasswordRoutes(AdminDependencies dependencies, AdminScopeCheck reach, BrowserSessions browsers) {
     private static final String CHANGE = "iam:ChangePassword";
 
     List<Route> routes() {
@@ -63,7 +63,7 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions b
     }
 
     private Passwords passwords() {
-        return parts.identities().passwords();
+        return dependencies.identities().passwords();
     }
 
     private Account account(AdminRequest request) throws AdminException, RequestException {
@@ -83,7 +83,7 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions b
         }
         Lineage before = caller.identity().standing().lineage();
         if (caller.identity().principal() instanceof Principal.User self) {
-            User user = new NamedEntities(parts, reach).selfOrAllowed(request, account, self.name(), CHANGE);
+            User user = new NamedEntities(dependencies, reach).selfOrAllowed(request, account, self.name(), CHANGE);
             User proven = passwords().verify(Party.of(account), user, old, code);
             requireCode(caller, code);
             User changed = passwords().set(caller, proven, password, false);
@@ -102,8 +102,12 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions b
     }
 
     private void requireCode(Caller caller, String code) throws RequestException {
-        if (parts.identities().factors().challenge(caller.identity(), code).isEmpty()) {
-            parts.identities().safeguards().requireSecondFactor(caller.identity());
+        if (dependencies
+                .identities()
+                .factors()
+                .challenge(caller.identity(), code)
+                .isEmpty()) {
+            dependencies.identities().safeguards().requireSecondFactor(caller.identity());
         } else {
             Objects.requireNonNull(caller.check()).noteFreshCode();
         }

@@ -15,8 +15,8 @@ import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.EntityLimits;
 import io.coffer.gateway.access.identity.ManagedPolicies;
 import io.coffer.gateway.access.rights.BuiltInPolicies;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
@@ -38,10 +38,10 @@ final class PolicyOperations {
     private final InstantSource clock;
     private final NamedEntities named;
 
-    PolicyOperations(AdminParts parts, NamedEntities named) {
-        this.entities = parts.identities().entities();
-        this.policies = parts.identities().policies();
-        this.clock = parts.clock();
+    PolicyOperations(AdminDependencies dependencies, NamedEntities named) {
+        this.entities = dependencies.identities().entities();
+        this.policies = dependencies.identities().policies();
+        this.clock = dependencies.clock();
         this.named = named;
     }
 

@@ -4,8 +4,8 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
@@ -17,8 +17,8 @@ final class RoleOperations {
     private final Entities entities;
     private final NamedEntities named;
 
-    RoleOperations(AdminParts parts, NamedEntities named) {
-        this.entities = parts.identities().entities();
+    RoleOperations(AdminDependencies dependencies, NamedEntities named) {
+        this.entities = dependencies.identities().entities();
         this.named = named;
     }
 

@@ -10,13 +10,13 @@ import io.coffer.common.metadata.identity.Session;
 import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.factor.Device;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.SecondFactors;
 import io.coffer.gateway.access.identity.SecondFactors.Owner;
 import io.coffer.gateway.access.identity.Sessions;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -36,7 +36,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The routes for the devices of the second factor. Thread-safe. */
-public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, BrowserSessions browsers) {
+public record SecondFactorRoutes(AdminDependencies dependencies, AdminScopeCheck reach, BrowserSessions browsers) {
     private static final Duration SESSION_LIFE = Duration.ofHours(1);
 
     /** The changes that an operator can ask for without a passed session. Apart from the sign-out, each decides for itself. */
@@ -155,7 +155,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
     }
 
     private SecondFactors factors() {
-        return parts.identities().factors();
+        return dependencies.identities().factors();
     }
 
     private Owner owner(AdminRequest request) throws AdminException, RequestException {
@@ -175,7 +175,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
             reach.require(request, request.caller(), account, action, NamedEntities.rootArn(account), "");
             return new Owner(account, null);
         }
-        return new Owner(account, new NamedEntities(parts, reach).selfOrAllowed(request, account, user, action));
+        return new Owner(account, new NamedEntities(dependencies, reach).selfOrAllowed(request, account, user, action));
     }
 
     private SecondFactorState show(AdminRequest request) throws AdminException, RequestException {
@@ -183,7 +183,8 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
         Optional<Device> device = factors().devices().active(owner.id());
         return new SecondFactorState(
                 device.isPresent(),
-                owner.isOperator() && parts.identities().safeguards().rule().secondFactor(),
+                owner.isOperator()
+                        && dependencies.identities().safeguards().rule().secondFactor(),
                 factors().hasPending(request.caller(), owner),
                 device.map(Device::serial).orElse(""),
                 device.map(found -> Times.text(found.enabledMillis())).orElse(""),
@@ -193,7 +194,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
     private PendingDevice create(AdminRequest request) throws AdminException, RequestException {
         Owner owner = owner(request);
         Device device = factors().propose(request.caller(), owner);
-        Seed seed = factors().devices().seed(device);
+        TotpSecret seed = factors().devices().seed(device);
         return new PendingDevice(
                 device.serial(), seed.base32(), seed.address(owner.label()), seed.picture(owner.label()));
     }
@@ -206,7 +207,8 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
         }
         Caller caller = request.caller();
         List<String> codes = factors().enable(caller, owner, request.required("code"), request.optional("oneTimeCode"));
-        Map<String, List<String>> passed = FactorFacts.passedAt(parts.clock().millis());
+        Map<String, List<String>> passed =
+                FactorFacts.passedAt(dependencies.clock().millis());
         SignedIn browser = request.browser().session().orElse(null);
         if (owner.is(caller) && browser != null) {
             request.browser()
@@ -216,7 +218,7 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
                                     request.signed().secure()));
         } else if (owner.is(caller)
                 && !caller.identity().standing().isTemporary()
-                && !parts.identities().safeguards().isRescueKey(caller.identity())) {
+                && !dependencies.identities().safeguards().isRescueKey(caller.identity())) {
             // A session of the rescue key would lack its exemption.
 
             return new EnabledDevice(codes, session(request, passed));
@@ -233,11 +235,12 @@ public record SecondFactorRoutes(AdminParts parts, AdminScopeCheck reach, Browse
             throw AdminException.denied("sign this call with a permanent key that has no policy or expiry of its own");
         }
         factors().devices().consume(who.principal().userId(), code);
-        return session(request, FactorFacts.passedAt(parts.clock().millis()));
+        return session(request, FactorFacts.passedAt(dependencies.clock().millis()));
     }
 
     private PassedSession session(AdminRequest request, Map<String, List<String>> passed) throws RequestException {
-        Sessions.Issued issued = parts.identities()
+        Sessions.Issued issued = dependencies
+                .identities()
                 .sessions()
                 .ofKey(request.caller().identity(), Session.Terms.NONE.with(passed), SESSION_LIFE);
         Session session = issued.session();

@@ -7,8 +7,8 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.common.metadata.identity.SshKey;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.SshKeys;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -19,7 +19,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.util.List;
 
 /** The routes for the SSH public keys of users. Thread-safe. */
-public record SshKeyRoutes(AdminParts parts, NamedEntities named) {
+public record SshKeyRoutes(AdminDependencies dependencies, NamedEntities named) {
     public record ListedSshKey(
             String id,
             @Meaning("As ssh-keygen -l shows it.") String fingerprint,
@@ -74,15 +74,17 @@ public record SshKeyRoutes(AdminParts parts, NamedEntities named) {
 
     private ListedSshKey add(AdminRequest request) throws AdminException, RequestException {
         User user = named.allowed(request, User.class);
-        SshKey key = SshKeys.parse(request.required("publicKey"), parts.clock().millis());
+        SshKey key = SshKeys.parse(
+                request.required("publicKey"), dependencies.clock().millis());
         request.note("fingerprint", SshKeys.fingerprint(key.key()));
-        parts.identities().entities().change(request.caller(), user, stored -> SshKeys.add(stored, key));
+        dependencies.identities().entities().change(request.caller(), user, stored -> SshKeys.add(stored, key));
         return ListedSshKey.of(key);
     }
 
     private void remove(AdminRequest request) throws AdminException, RequestException {
         String id = request.path("id");
-        parts.identities()
+        dependencies
+                .identities()
                 .entities()
                 .change(request.caller(), named.allowed(request, User.class), stored -> SshKeys.remove(stored, id));
     }

@@ -14,8 +14,8 @@ import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.Passwords;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -41,11 +41,11 @@ final class UserOperations {
     private final NamedEntities named;
     private final AdminScopeCheck reach;
 
-    UserOperations(AdminParts parts, NamedEntities named, AdminScopeCheck reach, Federation federation) {
-        this.identities = parts.identities();
-        this.entities = parts.identities().entities();
-        this.keys = parts.identities().keys();
-        this.passwords = parts.identities().passwords();
+    UserOperations(AdminDependencies dependencies, NamedEntities named, AdminScopeCheck reach, Federation federation) {
+        this.identities = dependencies.identities();
+        this.entities = dependencies.identities().entities();
+        this.keys = dependencies.identities().keys();
+        this.passwords = dependencies.identities().passwords();
         this.federation = federation;
         this.named = named;
         this.reach = reach;

@@ -1,8 +1,8 @@
 package io.coffer.gateway.api.admin.inspect;
 
 import io.coffer.common.metadata.identity.Tenant;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -36,11 +36,11 @@ public final class InspectionOperations {
     private final AdminScopeCheck reach;
     private final InstantSource clock;
 
-    InspectionOperations(AdminParts parts, AdminScopeCheck reach, Inspection inspection, Load load) {
+    InspectionOperations(AdminDependencies dependencies, AdminScopeCheck reach, Inspection inspection, Load load) {
         this.load = load;
         this.inspection = inspection;
         this.reach = reach;
-        this.clock = parts.clock();
+        this.clock = dependencies.clock();
     }
 
     public record AuditPage(

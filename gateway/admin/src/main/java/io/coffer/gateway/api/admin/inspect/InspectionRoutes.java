@@ -3,7 +3,7 @@ package io.coffer.gateway.api.admin.inspect;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -15,8 +15,9 @@ import java.util.List;
 public final class InspectionRoutes {
     private InspectionRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Inspection inspection, Load load) {
-        InspectionOperations operations = new InspectionOperations(parts, reach, inspection, load);
+    public static List<Route> of(
+            AdminDependencies dependencies, AdminScopeCheck reach, Inspection inspection, Load load) {
+        InspectionOperations operations = new InspectionOperations(dependencies, reach, inspection, load);
         return List.of(
                 route(
                                 "SearchAuditLog",

@@ -2,8 +2,8 @@ package io.coffer.gateway.api.admin.inspect;
 
 import io.coffer.common.unit.HeapShare;
 import io.coffer.common.unit.MemoryBudget;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Archive;
 import io.coffer.gateway.api.admin.route.Route;
@@ -70,7 +70,7 @@ final class SupportBundle {
     private static final int MAX_BYTES = (int) HeapShare.SUPPORT_BUNDLE.bytes();
     private static final int MAX_REASON = 300;
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final Inspection inspection;
     private final String version;
     private final Processes processes;
@@ -78,8 +78,8 @@ final class SupportBundle {
     private final Semaphore oneAtATime = new Semaphore(1);
 
     /** @param routes all routes of the API; the list is complete before the first request */
-    SupportBundle(AdminParts parts, List<Route> routes, Inspection inspection, String version) {
-        this.parts = parts;
+    SupportBundle(AdminDependencies dependencies, List<Route> routes, Inspection inspection, String version) {
+        this.dependencies = dependencies;
         this.inspection = inspection;
         this.version = version;
         this.processes = inspection.processes();
@@ -178,7 +178,7 @@ final class SupportBundle {
                     .formatted(
                             version,
                             inspection.peers().self().name(),
-                            Times.text(parts.clock().millis())));
+                            Times.text(dependencies.clock().millis())));
             text.append(missing.isEmpty() ? "Nothing is missing.\n" : "Missing:\n");
             missing.forEach(line -> text.append("- ").append(line).append('\n'));
             add("README.txt", text.toString());

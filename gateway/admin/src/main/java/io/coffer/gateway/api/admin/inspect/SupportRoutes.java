@@ -4,7 +4,7 @@ import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.inspect.Inspection;
@@ -17,8 +17,9 @@ public final class SupportRoutes {
     private SupportRoutes() {}
 
     /** @param all the routes of the API, whose answers the bundle includes */
-    public static List<Route> of(AdminParts parts, List<Route> all, Inspection inspection, String version) {
-        TraceOperations traces = new TraceOperations(parts, inspection);
+    public static List<Route> of(
+            AdminDependencies dependencies, List<Route> all, Inspection inspection, String version) {
+        TraceOperations traces = new TraceOperations(dependencies, inspection);
         LogLevelOperations levels = new LogLevelOperations(inspection.processes());
         return List.of(
                 route("StartTrace", "POST trace", READ_ONLY, "Starts to follow the S3 requests of all gateways.")
@@ -60,6 +61,6 @@ public final class SupportRoutes {
                                 OPERATIONS,
                                 "Returns a ZIP file with the state of the cluster and the settings, logs, threads and metrics of its nodes, without secrets.")
                         .query(NODE)
-                        .archives(new SupportBundle(parts, all, inspection, version)::make));
+                        .archives(new SupportBundle(dependencies, all, inspection, version)::make));
     }
 }

@@ -1,7 +1,7 @@
 package io.coffer.gateway.api.admin.inspect;
 
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Follows live requests. The start is a route of its own, so that the audit log has one record for a trace and not one for each poll. Thread-safe. */
-public record TraceOperations(AdminParts parts, Inspection inspection) {
+public record TraceOperations(AdminDependencies dependencies, Inspection inspection) {
     public record TraceStart(
             @Meaning("The value of after for the first poll.")
             String next) {}
@@ -34,7 +34,7 @@ public record TraceOperations(AdminParts parts, Inspection inspection) {
             List<Omission> omissions) {}
 
     TraceStart start(AdminRequest request) {
-        return new TraceStart(LiveRequests.start(parts.clock().millis()));
+        return new TraceStart(LiveRequests.start(dependencies.clock().millis()));
     }
 
     TraceBatch next(AdminRequest request) throws AdminException {

@@ -7,8 +7,8 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -64,15 +64,15 @@ public final class InventoryRoutes {
 
             @Meaning("The cause of that failure.") String failure) {}
 
-    private InventoryRoutes(AdminParts parts, AdminScopeCheck reach, Inventories inventories) {
+    private InventoryRoutes(AdminDependencies dependencies, AdminScopeCheck reach, Inventories inventories) {
         this.inventories = inventories;
-        buckets = parts.buckets();
-        named = new NamedBuckets(parts, reach);
-        clock = parts.clock();
+        buckets = dependencies.buckets();
+        named = new NamedBuckets(dependencies, reach);
+        clock = dependencies.clock();
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Inventories inventories) {
-        InventoryRoutes operations = new InventoryRoutes(parts, reach, inventories);
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, Inventories inventories) {
+        InventoryRoutes operations = new InventoryRoutes(dependencies, reach, inventories);
         return List.of(
                 route(
                                 "ListInventories",

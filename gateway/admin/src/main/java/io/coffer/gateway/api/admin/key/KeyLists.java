@@ -10,8 +10,8 @@ import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.key.KeyFinding;
 import io.coffer.gateway.access.key.OwnedKey;
 import io.coffer.gateway.api.admin.identity.NamedEntities;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Page;
@@ -37,12 +37,12 @@ final class KeyLists {
     private final AdminScopeCheck reach;
     private final InstantSource clock;
 
-    KeyLists(AdminParts parts, AdminScopeCheck reach) {
-        this.identities = parts.identities();
-        this.named = new NamedKeys(parts, reach);
-        this.entities = new NamedEntities(parts, reach);
+    KeyLists(AdminDependencies dependencies, AdminScopeCheck reach) {
+        this.identities = dependencies.identities();
+        this.named = new NamedKeys(dependencies, reach);
+        this.entities = new NamedEntities(dependencies, reach);
         this.reach = reach;
-        this.clock = parts.clock();
+        this.clock = dependencies.clock();
     }
 
     Page<KeyJson.ListedKey> list(AdminRequest request) throws AdminException, RefusedException, RequestException {

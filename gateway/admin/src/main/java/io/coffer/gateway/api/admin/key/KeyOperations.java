@@ -7,8 +7,8 @@ import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.key.KeyPurpose;
 import io.coffer.gateway.access.key.OwnedKey;
 import io.coffer.gateway.api.admin.identity.NamedEntities;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Times;
@@ -34,13 +34,13 @@ final class KeyOperations {
     private final InstantSource clock;
     private final MetadataService metadata;
 
-    KeyOperations(AdminParts parts, AdminScopeCheck reach) {
-        this.keys = parts.identities().keys();
-        this.named = new NamedKeys(parts, reach);
-        this.entities = new NamedEntities(parts, reach);
+    KeyOperations(AdminDependencies dependencies, AdminScopeCheck reach) {
+        this.keys = dependencies.identities().keys();
+        this.named = new NamedKeys(dependencies, reach);
+        this.entities = new NamedEntities(dependencies, reach);
         this.reach = reach;
-        this.clock = parts.clock();
-        this.metadata = parts.metadata();
+        this.clock = dependencies.clock();
+        this.metadata = dependencies.metadata();
     }
 
     KeyJson.CreatedKey create(AdminRequest request) throws AdminException, RefusedException, RequestException {

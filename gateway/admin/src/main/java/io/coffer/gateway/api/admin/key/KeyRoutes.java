@@ -6,7 +6,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.access.key.KeyPurpose;
 import io.coffer.gateway.api.admin.route.Access;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -16,9 +16,9 @@ import java.util.List;
 public final class KeyRoutes {
     private KeyRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        KeyOperations keys = new KeyOperations(parts, reach);
-        KeyLists lists = new KeyLists(parts, reach);
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach) {
+        KeyOperations keys = new KeyOperations(dependencies, reach);
+        KeyLists lists = new KeyLists(dependencies, reach);
         Field account = Field.name("account", "Only the keys of this account.");
         Field[] settings = {
             Field.name("name", "A text for human readers."),

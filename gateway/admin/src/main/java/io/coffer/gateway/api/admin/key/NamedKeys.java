@@ -6,8 +6,8 @@ import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.key.OwnedKey;
 import io.coffer.gateway.api.admin.identity.NamedEntities;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
@@ -21,9 +21,9 @@ final class NamedKeys {
     private final NamedEntities named;
     private final AdminScopeCheck reach;
 
-    NamedKeys(AdminParts parts, AdminScopeCheck reach) {
-        this.identities = parts.identities();
-        this.named = new NamedEntities(parts, reach);
+    NamedKeys(AdminDependencies dependencies, AdminScopeCheck reach) {
+        this.identities = dependencies.identities();
+        this.named = new NamedEntities(dependencies, reach);
         this.reach = reach;
     }
 

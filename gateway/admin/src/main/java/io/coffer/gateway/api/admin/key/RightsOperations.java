@@ -7,8 +7,8 @@ import io.coffer.gateway.access.auth.FlatRights;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.PublicBlocks;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -49,12 +49,12 @@ public final class RightsOperations {
     private final AdminScopeCheck reach;
     private final Supplier<KnownActions> known;
 
-    RightsOperations(AdminParts parts, AdminScopeCheck reach, Supplier<KnownActions> known) {
-        this.metadata = parts.metadata();
-        this.identities = parts.identities();
-        this.resources = parts.resources();
-        this.subjects = new Subjects(parts, reach);
-        this.deciding = new DecidingPolicies(parts.identities());
+    RightsOperations(AdminDependencies dependencies, AdminScopeCheck reach, Supplier<KnownActions> known) {
+        this.metadata = dependencies.metadata();
+        this.identities = dependencies.identities();
+        this.resources = dependencies.resources();
+        this.subjects = new Subjects(dependencies, reach);
+        this.deciding = new DecidingPolicies(dependencies.identities());
         this.reach = reach;
         this.known = known;
     }

@@ -4,7 +4,7 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Access.SIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 public final class RightsRoutes {
     private RightsRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Supplier<KnownActions> known) {
-        RightsOperations rights = new RightsOperations(parts, reach, known);
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, Supplier<KnownActions> known) {
+        RightsOperations rights = new RightsOperations(dependencies, reach, known);
         return List.of(
                 route("WhoAmI", "GET whoami", SIGNED, "Identifies the owner of the signing key.")
                         .answers(Sender.class, rights::whoami),

@@ -9,8 +9,8 @@ import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.key.OwnedKey;
 import io.coffer.gateway.access.rights.Holders;
 import io.coffer.gateway.api.admin.identity.NamedEntities;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Times;
@@ -38,12 +38,12 @@ final class Subjects {
     private final AdminScopeCheck reach;
     private final InstantSource clock;
 
-    Subjects(AdminParts parts, AdminScopeCheck reach) {
-        this.identities = parts.identities();
-        this.keys = new NamedKeys(parts, reach);
-        this.named = new NamedEntities(parts, reach);
+    Subjects(AdminDependencies dependencies, AdminScopeCheck reach) {
+        this.identities = dependencies.identities();
+        this.keys = new NamedKeys(dependencies, reach);
+        this.named = new NamedEntities(dependencies, reach);
         this.reach = reach;
-        this.clock = parts.clock();
+        this.clock = dependencies.clock();
     }
 
     /** @param barred why its requests are refused whatever they ask; empty if they are not */

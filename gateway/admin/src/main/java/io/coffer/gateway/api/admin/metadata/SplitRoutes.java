@@ -11,8 +11,8 @@ import io.coffer.common.metadata.split.PartitionsPage;
 import io.coffer.common.metadata.split.RenameUse;
 import io.coffer.common.metadata.split.SplitCommand;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -38,10 +38,10 @@ public final class SplitRoutes {
     private final BucketService buckets;
     private final NamedBuckets named;
 
-    private SplitRoutes(AdminParts parts, AdminScopeCheck reach) {
-        this.metadata = parts.metadata();
-        this.buckets = parts.buckets();
-        this.named = new NamedBuckets(parts, reach);
+    private SplitRoutes(AdminDependencies dependencies, AdminScopeCheck reach) {
+        this.metadata = dependencies.metadata();
+        this.buckets = dependencies.buckets();
+        this.named = new NamedBuckets(dependencies, reach);
     }
 
     /** Whether a bucket is cut when it outgrows its group. */
@@ -96,8 +96,8 @@ public final class SplitRoutes {
             @Meaning("The reason why its group is not split now; empty if none is known.")
             String obstacle) {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        SplitRoutes routes = new SplitRoutes(parts, reach);
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach) {
+        SplitRoutes routes = new SplitRoutes(dependencies, reach);
         return List.of(
                 Route.route(
                                 "GetBucketPartitions",

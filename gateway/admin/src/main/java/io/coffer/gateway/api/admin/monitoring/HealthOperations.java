@@ -2,8 +2,8 @@ package io.coffer.gateway.api.admin.monitoring;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Alarms, fault tolerance, capacity and certificates in the admin API. Thread-safe. */
 public final class HealthOperations {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final ClusterHealth health;
 
-    HealthOperations(AdminParts parts, ClusterHealth health) {
-        this.parts = parts;
+    HealthOperations(AdminDependencies dependencies, ClusterHealth health) {
+        this.dependencies = dependencies;
         this.health = health;
     }
 
@@ -84,8 +84,8 @@ public final class HealthOperations {
     }
 
     Page<ListedCertificate> certificates(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = parts.metadata().clusterMap();
-        long now = parts.clock().millis();
+        ClusterMap map = dependencies.metadata().clusterMap();
+        long now = dependencies.clock().millis();
         return Page.all(health.certificates().all(map).stream()
                 .map(one -> new ListedCertificate(
                         one.kind(),
@@ -102,7 +102,8 @@ public final class HealthOperations {
 
     void renewCertificate(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String name = AdminException.validated(() -> AcmeSettings.name(request.required("name")));
-        if (!new AcmeLedger(parts.metadata()).renew(name, parts.clock().millis())) {
+        if (!new AcmeLedger(dependencies.metadata())
+                .renew(name, dependencies.clock().millis())) {
             throw new AdminException(404, "NoSuchCertificate", "no certificate for " + name + " is ordered by ACME");
         }
     }

@@ -5,7 +5,7 @@ import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.alert.AlarmDelivery;
@@ -18,8 +18,11 @@ public final class MonitoringRoutes {
     private MonitoringRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts, AlarmDelivery alarmDelivery, ClusterHealth clusterHealth, MetricHistory recorded) {
-        HealthOperations health = new HealthOperations(parts, clusterHealth);
+            AdminDependencies dependencies,
+            AlarmDelivery alarmDelivery,
+            ClusterHealth clusterHealth,
+            MetricHistory recorded) {
+        HealthOperations health = new HealthOperations(dependencies, clusterHealth);
         HistoryOperations history = new HistoryOperations(recorded);
         DestinationOperations destinations = new DestinationOperations(alarmDelivery);
         return List.of(

@@ -4,7 +4,7 @@ import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.trust.ClientTrust;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.error.RequestException;
@@ -35,7 +35,10 @@ public final class ScrapeRoutes {
     public record ScrapeTarget(String address, boolean secure, boolean up, boolean loopback) {}
 
     public static List<Route> of(
-            AdminParts parts, Scrapes scrapes, Supplier<Optional<X509Certificate>> authority, boolean limited) {
+            AdminDependencies dependencies,
+            Scrapes scrapes,
+            Supplier<Optional<X509Certificate>> authority,
+            boolean limited) {
         return List.of(route(
                         "CreateScrapeConfig",
                         "POST scrape-config",
@@ -45,7 +48,7 @@ public final class ScrapeRoutes {
                 .answers(
                         ScrapeConfig.class,
                         request -> new ScrapeConfig(
-                                parts.metadata().clusterId(),
+                                dependencies.metadata().clusterId(),
                                 scrapes.targets().isSingleNode(),
                                 scrapes.targets().all().stream()
                                         .map(one ->
@@ -54,13 +57,15 @@ public final class ScrapeRoutes {
                                 request.flag("newToken")
                                         ? scrapes.token().replace()
                                         : scrapes.token().current(),
-                                roots(parts, authority.get()),
+                                roots(dependencies, authority.get()),
                                 limited)));
     }
 
     /** Until an upgrade is finished, gateways present their node certificates, which only the authority itself verifies. */
-    private static String roots(AdminParts parts, Optional<X509Certificate> authority) throws RequestException {
-        String roots = ClientTrust.stored(parts.metadata()).read().value().roots();
+    private static String roots(AdminDependencies dependencies, Optional<X509Certificate> authority)
+            throws RequestException {
+        String roots =
+                ClientTrust.stored(dependencies.metadata()).read().value().roots();
         return roots.isEmpty() ? authority.map(ScrapeRoutes::pem).orElse("") : roots;
     }
 

@@ -8,8 +8,8 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.unit.Months;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Page;
@@ -34,16 +34,16 @@ public final class PriceRoutes {
     private static final Field FORCE = Field.flag("force", "Accepts that the statements of past months change.");
     private static final Pattern PRICE = Pattern.compile("[0-9]{1,12}|[0-9]{0,12}\\.[0-9]{1,12}");
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final StoredPrices stored;
 
-    private PriceRoutes(AdminParts parts) {
-        this.parts = parts;
-        this.stored = new StoredPrices(parts.metadata());
+    private PriceRoutes(AdminDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.stored = new StoredPrices(dependencies.metadata());
     }
 
-    public static List<Route> of(AdminParts parts) {
-        PriceRoutes routes = new PriceRoutes(parts);
+    public static List<Route> of(AdminDependencies dependencies) {
+        PriceRoutes routes = new PriceRoutes(dependencies);
         return List.of(
                 route("ListPrices", "GET prices", READ_ONLY, "Lists the price lists, the earliest first.")
                         .lists(
@@ -82,7 +82,7 @@ public final class PriceRoutes {
     }
 
     private ListedPrices put(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        YearMonth from = Times.month(request.path("month"), parts.clock());
+        YearMonth from = Times.month(request.path("month"), dependencies.clock());
         PriceList list;
         try {
             Map<Item, BigDecimal> prices = new EnumMap<>(Item.class);
@@ -104,7 +104,7 @@ public final class PriceRoutes {
     }
 
     private void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        YearMonth from = Times.month(request.path("month"), parts.clock());
+        YearMonth from = Times.month(request.path("month"), dependencies.clock());
         if (stored.all().stream().noneMatch(list -> list.from().equals(from))) {
             throw new AdminException(404, "NoSuchPriceList", "no price list begins in " + from);
         }
@@ -113,7 +113,7 @@ public final class PriceRoutes {
     }
 
     private void protectThePast(YearMonth from, boolean forced) throws AdminException {
-        if (!forced && from.isBefore(Months.current(parts.clock()))) {
+        if (!forced && from.isBefore(Months.current(dependencies.clock()))) {
             throw new AdminException(
                     409,
                     "MonthEnded",
@@ -123,7 +123,7 @@ public final class PriceRoutes {
 
     /** A misspelt policy would silently get the default price. A deleted policy may keep the price that it has. */
     private Map<String, BigDecimal> policies(AdminRequest request) throws AdminException, RequestException {
-        ClusterMap map = parts.protections().currentMap();
+        ClusterMap map = dependencies.protections().currentMap();
         List<PriceList> lists = stored.all();
         Map<String, BigDecimal> prices = new HashMap<>();
         for (Map.Entry<String, String> given : request.texts("policies").entrySet()) {

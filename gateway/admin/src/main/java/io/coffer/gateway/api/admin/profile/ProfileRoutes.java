@@ -9,8 +9,8 @@ import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.access.settings.Holder;
 import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -29,9 +29,9 @@ public final class ProfileRoutes {
 
     private ProfileRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
-        NamedBuckets buckets = new NamedBuckets(parts, reach);
-        ProfileChanges changes = parts.profiles();
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach) {
+        NamedBuckets buckets = new NamedBuckets(dependencies, reach);
+        ProfileChanges changes = dependencies.profiles();
         return Stream.of(
                         definitions(new ProfileOperations(changes.own())),
                         level("Cluster", "profile", READ_ONLY, FULL, new LevelOperations(changes, _ -> Holder.CLUSTER)),

@@ -11,8 +11,8 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -51,9 +51,9 @@ public final class QuotaRoutes {
         this.quotas = quotas;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Quotas quotas) {
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, Quotas quotas) {
         QuotaRoutes routes = new QuotaRoutes(quotas);
-        NamedBuckets buckets = new NamedBuckets(parts, reach);
+        NamedBuckets buckets = new NamedBuckets(dependencies, reach);
         return Stream.of(
                         List.of(route(
                                         "ListQuotas",

@@ -13,8 +13,8 @@ import io.coffer.common.metadata.rate.RateLimit;
 import io.coffer.common.metadata.rate.Rates;
 import io.coffer.gateway.api.admin.identity.NamedEntities;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -53,10 +53,10 @@ public final class RateLimitRoutes {
     }
 
     public static List<Route> of(
-            AdminParts parts, AdminScopeCheck reach, RateLimits rateLimits, RateShares rateShares) {
+            AdminDependencies dependencies, AdminScopeCheck reach, RateLimits rateLimits, RateShares rateShares) {
         RateLimitRoutes routes = new RateLimitRoutes(rateLimits, rateShares);
-        NamedBuckets buckets = new NamedBuckets(parts, reach);
-        NamedEntities entities = new NamedEntities(parts, reach);
+        NamedBuckets buckets = new NamedBuckets(dependencies, reach);
+        NamedEntities entities = new NamedEntities(dependencies, reach);
         return Stream.of(
                         List.of(route(
                                         "ListRateLimits",

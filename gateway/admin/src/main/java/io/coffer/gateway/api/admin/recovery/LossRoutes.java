@@ -3,8 +3,8 @@ package io.coffer.gateway.api.admin.recovery;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The route that lists unusual losses with the facts that a response needs. Thread-safe. */
-public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets targets) {
+public record LossRoutes(AdminDependencies dependencies, Incidents incidents, KnownTargets targets) {
     public record ListedLosses(
             @Meaning("Its name before any deletion.") String bucket,
 
@@ -85,7 +85,7 @@ public record LossRoutes(AdminParts parts, Incidents incidents, KnownTargets tar
             Bucket bucket = one.bucket();
             Incident.Losses losses = Objects.requireNonNull(one.incident().losses());
             AttackedTarget target =
-                    AttackedTarget.read(targets, parts.identities().keys(), bucket, Math.max(1, attacked));
+                    AttackedTarget.read(targets, dependencies.identities().keys(), bucket, Math.max(1, attacked));
             List<String> keys = Stream.concat(one.response().enabledKeys().stream(), target.enabledKeys().stream())
                     .distinct()
                     .toList();

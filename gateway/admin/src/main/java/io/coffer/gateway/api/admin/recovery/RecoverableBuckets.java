@@ -7,8 +7,8 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
@@ -40,14 +40,14 @@ final class RecoverableBuckets {
     private static final Pattern WITH_ID = Pattern.compile(".+~([1-9][0-9]{0,17})");
     private static final int NAMED_CANDIDATES = 10;
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final AdminScopeCheck reach;
     private final RecoveryWindows windows;
 
-    RecoverableBuckets(AdminParts parts, AdminScopeCheck reach) {
-        this.parts = parts;
+    RecoverableBuckets(AdminDependencies dependencies, AdminScopeCheck reach) {
+        this.dependencies = dependencies;
         this.reach = reach;
-        this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
+        this.windows = new RecoveryWindows(dependencies.metadata(), dependencies.buckets());
     }
 
     /** The name that means this bucket before and after its deletion. */
@@ -98,7 +98,7 @@ final class RecoverableBuckets {
     }
 
     BucketPast pastOf(Bucket bucket) throws RefusedException, RequestException {
-        return BucketPast.read(windows, bucket, parts.clock());
+        return BucketPast.read(windows, bucket, dependencies.clock());
     }
 
     static Bucket only(List<Bucket> fitting, List<Bucket> all) throws AdminException {
@@ -135,7 +135,7 @@ final class RecoverableBuckets {
             throw AdminException.denied(refusal);
         }
         // This explains the name of a view.
-        new NamedBuckets(parts, reach).visible(request);
+        new NamedBuckets(dependencies, reach).visible(request);
         throw NamedBuckets.missing(request);
     }
 
@@ -147,20 +147,23 @@ final class RecoverableBuckets {
         List<Bucket> found = new ArrayList<>();
         Matcher exact = WITH_ID.matcher(asked.name());
         if (exact.matches()) {
-            parts.buckets()
+            dependencies
+                    .buckets()
                     .findEvenDeleted(new BucketId(Long.parseLong(exact.group(1))))
                     .filter(one -> (one.isLive() ? one.asDeleted() : one).isNamed(asked.name()))
                     .ifPresent(found::add);
         } else {
             for (String tenant : tenants) {
-                parts.buckets()
+                dependencies
+                        .buckets()
                         .find(new BucketName(tenant, asked.name()))
                         .filter(one -> one.isNamed(asked.name()))
                         .ifPresent(found::add);
             }
             BucketsReply page = null;
             while (page == null || page.truncated()) {
-                page = parts.buckets()
+                page = dependencies
+                        .buckets()
                         .listWithDeleted(
                                 null,
                                 Bucket.deletedPrefix(asked.name()),
@@ -211,7 +214,7 @@ final class RecoverableBuckets {
             return verdict.outcome() == Verdict.Outcome.EXPLICIT_DENY ? verdict.why() : "";
         }
         if (verdict.isAllowed()) {
-            verdict = caller.verdictOn(bucket, null, action, parts.resources());
+            verdict = caller.verdictOn(bucket, null, action, dependencies.resources());
         }
         return verdict.isAllowed() ? "" : verdict.why();
     }
@@ -219,7 +222,7 @@ final class RecoverableBuckets {
     /** Checks the name of a view or a new bucket by the rules of the bucket's account. */
     void checkName(Bucket beside, String name) throws RequestException {
         Optional<String> broken = BucketNames.brokenRule(
-                name, parts.switches().ofAccountNow(beside.owner()).get(Switch.BUCKET_NAMING));
+                name, dependencies.switches().ofAccountNow(beside.owner()).get(Switch.BUCKET_NAMING));
         if (broken.isPresent()) {
             throw new RequestException(RequestError.INVALID_BUCKET_NAME, "The new name is not valid. " + broken.get());
         }

@@ -11,8 +11,8 @@ import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.api.admin.recovery.RollbackRoutes.PlannedChange;
 import io.coffer.gateway.api.admin.recovery.RollbackRoutes.RollbackPlan;
 import io.coffer.gateway.api.admin.recovery.RollbackRoutes.RollbackStatus;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
@@ -22,8 +22,8 @@ import io.coffer.gateway.feature.recovery.Abandonments;
 import io.coffer.gateway.feature.recovery.BucketPast;
 import io.coffer.gateway.feature.recovery.RecoveryException;
 import io.coffer.gateway.feature.recovery.Requester;
+import io.coffer.gateway.feature.recovery.RollbackDependencies;
 import io.coffer.gateway.feature.recovery.RollbackOrders;
-import io.coffer.gateway.feature.recovery.RollbackParts;
 import io.coffer.gateway.feature.recovery.RollbackPlanner;
 import io.coffer.gateway.store.bucket.RecoveryWindows;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ final class RollbackOperations {
     private static final int MAX_KEY_BYTES = 1024;
 
     private final AdminScopeCheck reach;
-    private final RollbackParts parts;
+    private final RollbackDependencies dependencies;
     private final RollbackOrders orders;
     private final PlanTokens tokens;
     private final RecoverableBuckets buckets;
@@ -44,10 +44,11 @@ final class RollbackOperations {
     /** An order that has passed all checks. */
     private record Checked(RollbackPlanner planner, BucketPast past, RollbackOrder order, List<String> disabledRules) {}
 
-    RollbackOperations(AdminParts admin, AdminScopeCheck reach, RollbackParts parts, Sealer sealer) {
+    RollbackOperations(
+            AdminDependencies admin, AdminScopeCheck reach, RollbackDependencies dependencies, Sealer sealer) {
         this.reach = reach;
-        this.parts = parts;
-        this.orders = new RollbackOrders(parts);
+        this.dependencies = dependencies;
+        this.orders = new RollbackOrders(dependencies);
         this.tokens = new PlanTokens(sealer);
         this.buckets = new RecoverableBuckets(admin, reach);
         this.windows = new RecoveryWindows(admin.metadata(), admin.buckets());
@@ -148,7 +149,7 @@ final class RollbackOperations {
         if (!scope.isInPlace()) {
             buckets.checkName(past.bucket(), scope.intoName());
         }
-        RollbackPlanner planner = new RollbackPlanner(parts, requester(request, past.bucket()), past);
+        RollbackPlanner planner = new RollbackPlanner(dependencies, requester(request, past.bucket()), past);
         planner.check(scope);
         List<String> rules =
                 scope.isInPlace() && !request.flag("keepLifecycle") ? planner.rulesToDisable(scope) : List.of();

@@ -10,14 +10,14 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.admin.route.Access;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
-import io.coffer.gateway.feature.recovery.RollbackParts;
+import io.coffer.gateway.feature.recovery.RollbackDependencies;
 import io.coffer.gateway.feature.recovery.Rollbacks;
 import java.util.List;
 import java.util.Locale;
@@ -177,25 +177,25 @@ public final class RollbackRoutes {
     private RollbackRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts,
+            AdminDependencies dependencies,
             AdminScopeCheck reach,
             Rollbacks rollbacks,
             AccessCheck access,
             NewBuckets defaults,
             DeliveryAccess delivery,
             Sealer sealer) {
-        RollbackParts services = new RollbackParts(
+        RollbackDependencies services = new RollbackDependencies(
                 rollbacks,
-                parts.metadata(),
-                parts.buckets(),
-                parts.protections(),
+                dependencies.metadata(),
+                dependencies.buckets(),
+                dependencies.protections(),
                 access,
-                parts.resources(),
-                parts.profiles(),
+                dependencies.resources(),
+                dependencies.profiles(),
                 defaults,
                 delivery,
-                parts.clock());
-        RollbackOperations operations = new RollbackOperations(parts, reach, services, sealer);
+                dependencies.clock());
+        RollbackOperations operations = new RollbackOperations(dependencies, reach, services, sealer);
         Field[] scope = {
             Field.name(
                     "prefix",

@@ -6,8 +6,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.recovery.BucketActivity;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -39,11 +39,11 @@ public final class TimelineRoutes {
     private final Incidents incidents;
     private final InstantSource clock;
 
-    private TimelineRoutes(AdminParts parts, AdminScopeCheck reach, Incidents incidents) {
-        this.buckets = new RecoverableBuckets(parts, reach);
-        this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
+    private TimelineRoutes(AdminDependencies dependencies, AdminScopeCheck reach, Incidents incidents) {
+        this.buckets = new RecoverableBuckets(dependencies, reach);
+        this.windows = new RecoveryWindows(dependencies.metadata(), dependencies.buckets());
         this.incidents = incidents;
-        this.clock = parts.clock();
+        this.clock = dependencies.clock();
     }
 
     public record BucketTimeline(
@@ -102,8 +102,8 @@ public final class TimelineRoutes {
             @Meaning("The time at which they end. Each lasts for at least 30 minutes, so that its messages go out.")
             String end) {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Incidents incidents) {
-        TimelineRoutes routes = new TimelineRoutes(parts, reach, incidents);
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, Incidents incidents) {
+        TimelineRoutes routes = new TimelineRoutes(dependencies, reach, incidents);
         return List.of(
                 route(
                                 "GetBucketTimeline",

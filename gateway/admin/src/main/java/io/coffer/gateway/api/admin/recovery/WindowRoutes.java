@@ -13,8 +13,8 @@ import io.coffer.common.metadata.recovery.WindowsReply;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -43,7 +43,7 @@ public final class WindowRoutes {
 
     private static final Duration DEFAULT_LIFETIME = Duration.ofDays(7);
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final RecoverableBuckets buckets;
     private final RecoveryWindows windows;
     private final ObjectService objects;
@@ -111,13 +111,14 @@ public final class WindowRoutes {
         List<T> of(WindowsReply clocks, Bucket bucket, WindowState state) throws RequestException;
     }
 
-    private WindowRoutes(AdminParts parts, AdminScopeCheck reach, ObjectService objects, List<Route> rollbacks) {
-        this.parts = parts;
-        this.buckets = new RecoverableBuckets(parts, reach);
-        this.windows = new RecoveryWindows(parts.metadata(), parts.buckets());
+    private WindowRoutes(
+            AdminDependencies dependencies, AdminScopeCheck reach, ObjectService objects, List<Route> rollbacks) {
+        this.dependencies = dependencies;
+        this.buckets = new RecoverableBuckets(dependencies, reach);
+        this.windows = new RecoveryWindows(dependencies.metadata(), dependencies.buckets());
         this.objects = objects;
         this.longest = objects.locks().settings().longestWindow();
-        this.purges = new PurgeRoute(buckets, windows, parts.identities().safeguards());
+        this.purges = new PurgeRoute(buckets, windows, dependencies.identities().safeguards());
         this.all = Stream.of(declared(this), List.of(purges.route()), rollbacks)
                 .flatMap(List::stream)
                 .toList();
@@ -125,8 +126,8 @@ public final class WindowRoutes {
 
     /** Returns its own routes, followed by those for rollbacks. */
     public static List<Route> of(
-            AdminParts parts, AdminScopeCheck reach, ObjectService objects, List<Route> rollbacks) {
-        return new WindowRoutes(parts, reach, objects, rollbacks).all;
+            AdminDependencies dependencies, AdminScopeCheck reach, ObjectService objects, List<Route> rollbacks) {
+        return new WindowRoutes(dependencies, reach, objects, rollbacks).all;
     }
 
     private static List<Route> declared(WindowRoutes routes) {
@@ -246,8 +247,10 @@ public final class WindowRoutes {
             purges.keepAllowed(past);
         }
         long returning = length.isZero() || bucket.window().isOn() ? 0 : returningBytes(bucket);
-        List<Long> seen = request.expectedRevision().isGiven() && parts.metadata().hasReached(KnownVersions.RELEASE_0_6)
-                ? past.state().lengths(past.bucket().window()) : List.of();
+        List<Long> seen =
+                request.expectedRevision().isGiven() && dependencies.metadata().hasReached(KnownVersions.RELEASE_0_6)
+                        ? past.state().lengths(past.bucket().window())
+                        : List.of();
         WindowCommand command = new WindowCommand.SetWindow(bucket.id(), length.toMillis(), !shortens, seen);
         try {
             return show(request, windows.change(command), returning);
@@ -259,7 +262,7 @@ public final class WindowRoutes {
 
     /** A repetition would not help, so the refusal is no error of the server. */
     private long returningBytes(Bucket bucket) throws AdminException, RefusedException, RequestException {
-        long stored = parts.buckets().usage(bucket).stream()
+        long stored = dependencies.buckets().usage(bucket).stream()
                 .mapToLong(UsageReply::bytes)
                 .sum();
         try {
@@ -322,7 +325,8 @@ public final class WindowRoutes {
 
     private void deleteView(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String name = request.path("view");
-        Bucket view = parts.metadata()
+        Bucket view = dependencies
+                .metadata()
                 .findBucketOrView(name, request.caller().account().tenant());
         if (view == null || !view.isView() || NamedBuckets.isHidden(request, view)) {
             throw noSuchView(name);

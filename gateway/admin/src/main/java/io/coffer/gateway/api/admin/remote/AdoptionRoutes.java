@@ -11,8 +11,8 @@ import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.TrialReport;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class AdoptionRoutes {
     private static final String OF_BUCKET = "buckets/{bucket}/adoption";
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final Remotes remotes;
     private final Adoptions adoptions;
     private final NamedBuckets buckets;
@@ -87,15 +87,17 @@ public final class AdoptionRoutes {
             @Meaning("The calls that it could not try, with the reasons.")
             List<String> unchecked) {}
 
-    private AdoptionRoutes(AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions) {
-        this.parts = parts;
+    private AdoptionRoutes(
+            AdminDependencies dependencies, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions) {
+        this.dependencies = dependencies;
         this.remotes = remotes;
         this.adoptions = adoptions;
-        this.buckets = new NamedBuckets(parts, reach);
+        this.buckets = new NamedBuckets(dependencies, reach);
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions) {
-        AdoptionRoutes operations = new AdoptionRoutes(parts, reach, remotes, adoptions);
+    public static List<Route> of(
+            AdminDependencies dependencies, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions) {
+        AdoptionRoutes operations = new AdoptionRoutes(dependencies, reach, remotes, adoptions);
         return List.of(
                 route(
                                 "ListAdoptions",
@@ -142,7 +144,7 @@ public final class AdoptionRoutes {
 
     private Page<ListedAdoption> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
         List<ListedAdoption> listed = new ArrayList<>();
-        BucketsReply page = parts.buckets().list(null, "", request.parameter("after"), "", request.limit());
+        BucketsReply page = dependencies.buckets().list(null, "", request.parameter("after"), "", request.limit());
         for (Bucket bucket : page.buckets()) {
             adoptions.status(bucket).ifPresent(status -> listed.add(listed(bucket, status)));
         }

@@ -14,8 +14,8 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.text.SavedText;
 import io.coffer.common.text.SecretText;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -47,7 +47,7 @@ public final class RemoteRoutes {
     private static final String ONE = "remotes/{remote}";
     private static final long MIN_BYTES_PER_SECOND = 64 << 10;
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final Adoptions adoptions;
     private final Tiers tiers;
     private final Remotes remotes;
@@ -72,8 +72,9 @@ public final class RemoteRoutes {
             @Meaning("Whether it gets replicas although it does not encrypt them.")
             boolean allowUnencrypted) {}
 
-    private RemoteRoutes(AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions, Tiers tiers) {
-        this.parts = parts;
+    private RemoteRoutes(
+            AdminDependencies dependencies, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions, Tiers tiers) {
+        this.dependencies = dependencies;
         this.adoptions = adoptions;
         this.tiers = tiers;
         this.remotes = remotes;
@@ -82,8 +83,8 @@ public final class RemoteRoutes {
     }
 
     public static List<Route> of(
-            AdminParts parts, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions, Tiers tiers) {
-        RemoteRoutes operations = new RemoteRoutes(parts, reach, remotes, adoptions, tiers);
+            AdminDependencies dependencies, AdminScopeCheck reach, Remotes remotes, Adoptions adoptions, Tiers tiers) {
+        RemoteRoutes operations = new RemoteRoutes(dependencies, reach, remotes, adoptions, tiers);
         return List.of(
                 route("ListRemotes", "GET remotes", READ_ONLY, "Lists the other S3 stores that the cluster knows.")
                         .lists(ListedRemote.class, operations::list),
@@ -169,7 +170,7 @@ public final class RemoteRoutes {
                 text(request, "accessKey", before.accessKey()),
                 before.sealed(),
                 request.has("allowUnencrypted") ? request.flag("allowUnencrypted") : before.allowUnencrypted());
-        if (given.allowUnencrypted() && !parts.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
+        if (given.allowUnencrypted() && !dependencies.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
         if (given.bytesPerSecond() > 0 && given.bytesPerSecond() < MIN_BYTES_PER_SECOND) {
@@ -257,7 +258,7 @@ public final class RemoteRoutes {
 
     private List<Adopting> adoptingFrom(String remote) throws RequestException {
         List<Adopting> adopting = new ArrayList<>();
-        Pages.forEach(parts.buckets().pages(null), bucket -> {
+        Pages.forEach(dependencies.buckets().pages(null), bucket -> {
             adoptions
                     .of(bucket)
                     .filter(one -> one.remote().equals(remote))

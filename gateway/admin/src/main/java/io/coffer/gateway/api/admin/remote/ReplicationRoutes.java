@@ -12,8 +12,8 @@ import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.replica.ReplicationDestination;
 import io.coffer.common.metadata.replica.ReplicationRule;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -47,7 +47,7 @@ public final class ReplicationRoutes {
     private static final Field DESTINATION = Field.name(
             "destination", "REMOTE/BUCKET, or a bucket of this cluster. Default: the bucket's only destination.");
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final Replications replications;
     private final NamedBuckets buckets;
 
@@ -124,14 +124,14 @@ public final class ReplicationRoutes {
             String versionId,
             String detail) {}
 
-    private ReplicationRoutes(AdminParts parts, AdminScopeCheck reach, Replications replications) {
-        this.parts = parts;
+    private ReplicationRoutes(AdminDependencies dependencies, AdminScopeCheck reach, Replications replications) {
+        this.dependencies = dependencies;
         this.replications = replications;
-        this.buckets = new NamedBuckets(parts, reach);
+        this.buckets = new NamedBuckets(dependencies, reach);
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Replications replications) {
-        ReplicationRoutes operations = new ReplicationRoutes(parts, reach, replications);
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, Replications replications) {
+        ReplicationRoutes operations = new ReplicationRoutes(dependencies, reach, replications);
         return List.of(
                 route(
                                 "ListReplications",
@@ -189,7 +189,7 @@ public final class ReplicationRoutes {
     private Page<ListedReplication> listAll(AdminRequest request)
             throws AdminException, RefusedException, RequestException {
         List<ListedReplication> listed = new ArrayList<>();
-        BucketsReply page = parts.buckets().list(null, "", request.parameter("after"), "", request.limit());
+        BucketsReply page = dependencies.buckets().list(null, "", request.parameter("after"), "", request.limit());
         for (Bucket bucket : page.buckets()) {
             listed.addAll(list(request, bucket));
         }
@@ -198,7 +198,7 @@ public final class ReplicationRoutes {
 
     private List<ListedReplication> list(AdminRequest request, Bucket bucket)
             throws RefusedException, RequestException {
-        long now = parts.metadata().idClock().millis();
+        long now = dependencies.metadata().idClock().millis();
         boolean withKeys = mayList(request, bucket);
         return replications.status(bucket).stream()
                 .map(status -> new ListedReplication(
@@ -223,7 +223,7 @@ public final class ReplicationRoutes {
     private boolean mayList(AdminRequest request, Bucket bucket) throws RequestException {
         return request.scope() != Scope.ACCOUNT
                 || request.caller()
-                        .verdictOn(bucket, null, "s3:ListBucketVersions", parts.resources())
+                        .verdictOn(bucket, null, "s3:ListBucketVersions", dependencies.resources())
                         .isAllowed();
     }
 

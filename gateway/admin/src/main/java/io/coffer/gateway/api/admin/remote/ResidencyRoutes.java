@@ -8,8 +8,8 @@ import io.coffer.common.cluster.Sites;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.replica.RemoteBucket;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -33,7 +33,7 @@ public final class ResidencyRoutes {
         Field.name("sites", "In place of a bucket: all buckets whose policy names exactly these sites.")
     };
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final Remotes remotes;
     private final Residency residency;
 
@@ -49,14 +49,14 @@ public final class ResidencyRoutes {
             @Meaning("False for a rule that waits because no operator has allowed it.")
             boolean allowed) {}
 
-    private ResidencyRoutes(AdminParts parts, Remotes remotes, Residency residency) {
-        this.parts = parts;
+    private ResidencyRoutes(AdminDependencies dependencies, Remotes remotes, Residency residency) {
+        this.dependencies = dependencies;
         this.remotes = remotes;
         this.residency = residency;
     }
 
-    public static List<Route> of(AdminParts parts, Remotes remotes, Residency residency) {
-        ResidencyRoutes operations = new ResidencyRoutes(parts, remotes, residency);
+    public static List<Route> of(AdminDependencies dependencies, Remotes remotes, Residency residency) {
+        ResidencyRoutes operations = new ResidencyRoutes(dependencies, remotes, residency);
         return List.of(
                 route(
                                 "ListResidency",
@@ -104,7 +104,7 @@ public final class ResidencyRoutes {
             throw AdminException.invalid("the bucket's protection policy names no sites, so it needs no allowance");
         }
         if (asked.bucket() == 0
-                && parts.protections().currentMap().policies().values().stream()
+                && dependencies.protections().currentMap().policies().values().stream()
                         .noneMatch(policy -> policy.sites().toString().equals(asked.sites()))) {
             throw AdminException.invalid("no protection policy names exactly the sites " + asked.sites()
                     + "; 'coffer admin protection list' shows them");
@@ -157,8 +157,10 @@ public final class ResidencyRoutes {
             throw AdminException.invalid("give either a bucket or sites");
         }
         if (!name.isEmpty()) {
-            Bucket bucket = parts.metadata()
-                    .again(parts.metadata()
+            Bucket bucket = dependencies
+                    .metadata()
+                    .again(dependencies
+                            .metadata()
                             .bucket(name, request.caller().account().tenant()));
             return Allowance.of(residency.sitesOf(bucket), bucket, ReplicationRoutes.named(destination));
         }

@@ -20,8 +20,8 @@ import io.coffer.gateway.api.admin.renewal.RenewalJson.PlannedHost;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.PreparedRenewal;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.RenewalPlan;
 import io.coffer.gateway.api.admin.renewal.RenewalJson.SecretsStatus;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
@@ -44,7 +44,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param self the node that serves the calls
  */
-public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Sealer sealer, BooleanSupplier isCluster) {
+public record RenewalRoutes(
+        AdminDependencies dependencies, RenewalDesk desk, NodeId self, Sealer sealer, BooleanSupplier isCluster) {
     /** The last versions of the cluster key are kept for root on a host, so that a thief cannot use all of them up. */
     private static final int FREE_VERSIONS = ClusterKey.MAX_VERSIONS - 50;
 
@@ -53,7 +54,7 @@ public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Sea
             "The trusted hosts of a cluster, each as NAME, or as NAME=ADDRESS if it calls from another address than its own.");
 
     public List<Route> routes() {
-        StoredRenewal stored = new StoredRenewal(parts.metadata(), parts.clock());
+        StoredRenewal stored = new StoredRenewal(dependencies.metadata(), dependencies.clock());
         return List.of(
                 route("GetSecrets", "GET secrets", READ_ONLY, "Shows the last renewal of the store's secrets.")
                         .answers(SecretsStatus.class, _ -> status(stored.last())),
@@ -85,8 +86,8 @@ public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Sea
                 ? new SecretsStatus("", null)
                 : new SecretsStatus(
                         Times.textOrNever(last.get().secretsRenewedMillis()),
-                        ListedRenewal.of(
-                                new RenewalProgress(last.get(), parts.metadata().clusterMap())));
+                        ListedRenewal.of(new RenewalProgress(
+                                last.get(), dependencies.metadata().clusterMap())));
     }
 
     private RenewalPlan plan(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -111,7 +112,7 @@ public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Sea
         List<Renewal.Member> members = check(request, request.names("trust"))
                 .map(trusted -> trusted.members(self))
                 .orElse(List.of());
-        Safeguards safeguards = parts.identities().safeguards();
+        Safeguards safeguards = dependencies.identities().safeguards();
         Identity.Signed sender = request.caller().identity();
         if (sealer.key().versions().size() >= FREE_VERSIONS
                 && !safeguards.isRootOnHost(sender)
@@ -133,7 +134,7 @@ public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Sea
     /** Refuses a renewal that cannot succeed. The result is empty on a single node. */
     private Optional<TrustedHosts> check(AdminRequest request, List<String> names)
             throws AdminException, RefusedException, RequestException {
-        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
+        if (!dependencies.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
         if (!request.signed().secure()
@@ -147,9 +148,9 @@ public record RenewalRoutes(AdminParts parts, RenewalDesk desk, NodeId self, Sea
             }
             return Optional.empty();
         }
-        TrustedHosts trusted = TrustedNames.read(parts.metadata().clusterMap(), names);
+        TrustedHosts trusted = TrustedNames.read(dependencies.metadata().clusterMap(), names);
         try {
-            trusted.requireEnough(parts.protections().configured());
+            trusted.requireEnough(dependencies.protections().configured());
         } catch (HostException e) {
             throw new AdminException(409, "TooFewTrustedHosts", String.valueOf(e.getMessage()));
         }

@@ -40,8 +40,8 @@ public final class AdminScopeCheck {
                 throws AdminException, RefusedException, RequestException;
     }
 
-    public AdminScopeCheck(AdminParts parts) {
-        this.identities = parts.identities();
+    public AdminScopeCheck(AdminDependencies dependencies) {
+        this.identities = dependencies.identities();
     }
 
     /** An account by its id or name. */

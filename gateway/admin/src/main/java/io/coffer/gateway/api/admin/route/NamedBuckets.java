@@ -13,9 +13,9 @@ public final class NamedBuckets {
     private final ResourceFacts resources;
     private final AdminScopeCheck reach;
 
-    public NamedBuckets(AdminParts parts, AdminScopeCheck reach) {
-        this.metadata = parts.metadata();
-        this.resources = parts.resources();
+    public NamedBuckets(AdminDependencies dependencies, AdminScopeCheck reach) {
+        this.metadata = dependencies.metadata();
+        this.resources = dependencies.resources();
         this.reach = reach;
     }
 

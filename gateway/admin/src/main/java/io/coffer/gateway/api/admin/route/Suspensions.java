@@ -20,10 +20,10 @@ public final class Suspensions {
     private final AccountKeys accounts;
     private final Identities identities;
 
-    public Suspensions(AdminParts parts) {
-        this.marks = new AccountDocuments(parts.metadata(), ValueNames.ACCOUNT_SUSPENSION);
-        this.accounts = parts.accounts();
-        this.identities = parts.identities();
+    public Suspensions(AdminDependencies dependencies) {
+        this.marks = new AccountDocuments(dependencies.metadata(), ValueNames.ACCOUNT_SUSPENSION);
+        this.accounts = dependencies.accounts();
+        this.identities = dependencies.identities();
     }
 
     public void disable(AccountId account, Scope caller) throws RefusedException, RequestException {

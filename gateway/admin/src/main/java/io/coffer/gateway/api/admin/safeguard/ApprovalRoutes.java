@@ -16,8 +16,8 @@ import io.coffer.gateway.access.safeguard.Actor;
 import io.coffer.gateway.access.safeguard.Approval;
 import io.coffer.gateway.access.safeguard.Approvals;
 import io.coffer.gateway.access.safeguard.Safeguards;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -35,7 +35,7 @@ import java.util.Set;
 /** The routes of the requests for approval. No policy can deny an operator the list or the veto. */
 public final class ApprovalRoutes {
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final Safeguards safeguards;
 
     /** A request for the approval of one call. */
@@ -129,13 +129,13 @@ public final class ApprovalRoutes {
         }
     }
 
-    private ApprovalRoutes(AdminParts parts) {
-        this.parts = parts;
-        this.safeguards = parts.identities().safeguards();
+    private ApprovalRoutes(AdminDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.safeguards = dependencies.identities().safeguards();
     }
 
-    public static List<Route> of(AdminParts parts) {
-        ApprovalRoutes routes = new ApprovalRoutes(parts);
+    public static List<Route> of(AdminDependencies dependencies) {
+        ApprovalRoutes routes = new ApprovalRoutes(dependencies);
         return List.of(
                 route(
                                 "ListApprovals",
@@ -180,7 +180,7 @@ public final class ApprovalRoutes {
     private ListedApproval veto(AdminRequest request) throws AdminException, RequestException {
         Viewer viewer = viewer(request);
         Approvals.Listed found = find(request);
-        if (ProgramKey.hasSent(request.caller(), parts.identities())) {
+        if (ProgramKey.hasSent(request.caller(), dependencies.identities())) {
             throw AdminException.denied("the key of a backup program cannot veto");
         }
         if (!viewer.mayVeto(found)) {
@@ -223,7 +223,8 @@ public final class ApprovalRoutes {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList()) {
-            if (parts.metadata()
+            if (dependencies
+                    .metadata()
                     .readIfPresent(new AccountQuery.GetAccount(new AccountId(owner)), Refusal.NO_SUCH_ACCOUNT)
                     .filter(found -> IdentityAccess.administers(caller, found.account()))
                     .isPresent()) {

@@ -13,8 +13,8 @@ import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.access.safeguard.Safeguards;
 import io.coffer.gateway.access.safeguard.Weakenings;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -70,8 +70,8 @@ public final class SafeguardRoutes {
         this.safeguards = identities.safeguards();
     }
 
-    public static List<Route> of(AdminParts parts) {
-        SafeguardRoutes routes = new SafeguardRoutes(parts.identities());
+    public static List<Route> of(AdminDependencies dependencies) {
+        SafeguardRoutes routes = new SafeguardRoutes(dependencies.identities());
         return List.of(
                 route(
                                 "GetSafeguards",
@@ -104,7 +104,7 @@ public final class SafeguardRoutes {
                                 "Ends the present alarms about weakened protection. 404 NoSuchAlarm.")
                         .answers(
                                 AcknowledgedWeakenings.class,
-                                _ -> routes.acknowledge(parts.clock().millis())));
+                                _ -> routes.acknowledge(dependencies.clock().millis())));
     }
 
     private SafeguardSettings change(AdminRequest request) throws AdminException, RequestException {

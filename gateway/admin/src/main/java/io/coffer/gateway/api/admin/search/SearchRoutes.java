@@ -8,8 +8,8 @@ import io.coffer.common.metadata.search.SearchIndexState;
 import io.coffer.gateway.access.meter.RequestClass;
 import io.coffer.gateway.api.admin.delivery.Callers;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -67,15 +67,16 @@ public final class SearchRoutes {
         }
     }
 
-    private SearchRoutes(AdminParts parts, AdminScopeCheck reach, Searches searches, Callers callers) {
+    private SearchRoutes(AdminDependencies dependencies, AdminScopeCheck reach, Searches searches, Callers callers) {
         this.searches = searches;
-        buckets = parts.buckets();
-        named = new NamedBuckets(parts, reach);
+        buckets = dependencies.buckets();
+        named = new NamedBuckets(dependencies, reach);
         this.callers = callers;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, Searches searches, Callers callers) {
-        SearchRoutes routes = new SearchRoutes(parts, reach, searches, callers);
+    public static List<Route> of(
+            AdminDependencies dependencies, AdminScopeCheck reach, Searches searches, Callers callers) {
+        SearchRoutes routes = new SearchRoutes(dependencies, reach, searches, callers);
         return List.of(
                 Route.route(
                                 "SearchBucket",

@@ -8,8 +8,8 @@ import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.identity.SecondFactorRoutes;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Offers;
@@ -28,20 +28,20 @@ import java.util.stream.Stream;
 
 /** Begins and describes the sessions of browsers. Thread-safe. */
 public final class SessionOperations {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final ClientAddresses addresses;
     private final BrowserSessions sessions;
     private final List<Route> routes;
     private final StoredBranding branding;
 
     SessionOperations(
-            AdminParts parts,
+            AdminDependencies dependencies,
             List<Route> routes,
             BrowserSessions browsers,
             ClientAddresses addresses,
             StoredBranding branding) {
         this.branding = branding;
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.addresses = addresses;
         this.sessions = browsers;
         this.routes = routes;
@@ -109,18 +109,18 @@ public final class SessionOperations {
 
     private BrowserSession describe(AdminRequest request, Caller caller) throws RequestException {
         Optional<SignedIn> session = request.browser().session();
-        boolean onlyReads = parts.identities().safeguards().lacksSecondFactor(caller.identity());
+        boolean onlyReads = dependencies.identities().safeguards().lacksSecondFactor(caller.identity());
         List<Route> open = routes.stream()
                 .filter(route -> !onlyReads || !SecondFactorRoutes.isNeededFor(route))
                 .toList();
-        Regions regions = Regions.of(parts.switches().ofCluster());
+        Regions regions = Regions.of(dependencies.switches().ofCluster());
         return new BrowserSession(
                 Sender.of(caller.identity()),
                 session.map(found -> Times.text(found.session().expiresMillis()))
                         .orElse(""),
                 session.map(SignedIn::id).orElse(""),
                 session.map(SignedIn::holder).orElse(""),
-                Offers.of(open, caller, parts.identities().access()),
+                Offers.of(open, caller, dependencies.identities().access()),
                 addresses.s3(request.signed().headers()),
                 addresses.swift(request.signed().headers()),
                 addresses.sftp(request.signed().headers()),
@@ -135,20 +135,21 @@ public final class SessionOperations {
 
     private OwnSecondFactor secondFactor(Identity.Signed who) throws RequestException {
         return new OwnSecondFactor(
-                parts.identities().safeguards().needsSecondFactor(who),
-                parts.identities().factors().of(who).isPresent(),
+                dependencies.identities().safeguards().needsSecondFactor(who),
+                dependencies.identities().factors().of(who).isPresent(),
                 who.hasSecondFactor());
     }
 
     BrowserSession pass(AdminRequest request) throws AdminException, RequestException {
         SignedIn session = current(request);
-        parts.identities()
+        dependencies
+                .identities()
                 .factors()
                 .devices()
                 .consume(session.identity().principal().userId(), request.required("oneTimeCode"));
         return begin(
                 request,
-                sessions.with(session, FactorFacts.passedAt(parts.clock().millis())));
+                sessions.with(session, FactorFacts.passedAt(dependencies.clock().millis())));
     }
 
     private OwnPassword password(Caller caller) throws RequestException {
@@ -157,11 +158,15 @@ public final class SessionOperations {
             return OwnPassword.NOT_OFFERED;
         }
         if (user.isEmpty()) {
-            return parts.identities().passwords().rootHasOne(caller.account().id())
+            return dependencies
+                            .identities()
+                            .passwords()
+                            .rootHasOne(caller.account().id())
                     ? OwnPassword.SET
                     : OwnPassword.UNSET;
         }
-        return parts.identities()
+        return dependencies
+                        .identities()
                         .entities()
                         .withId(User.class, user)
                         .map(User::password)

@@ -7,7 +7,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.ClientAddresses;
 import io.coffer.gateway.access.federation.Federation;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.branding.StoredBranding;
@@ -19,14 +19,14 @@ public final class SessionRoutes {
 
     /** @param all the routes of the admin API, complete by the time of the first request */
     public static List<Route> of(
-            AdminParts parts,
+            AdminDependencies dependencies,
             List<Route> all,
             Federation federation,
             BrowserSessions browsers,
             ClientAddresses addresses,
             StoredBranding branding) {
-        SessionOperations sessions = new SessionOperations(parts, all, browsers, addresses, branding);
-        SignIns signIns = new SignIns(parts, federation, browsers);
+        SessionOperations sessions = new SessionOperations(dependencies, all, browsers, addresses, branding);
+        SignIns signIns = new SignIns(dependencies, federation, browsers);
         return List.of(
                 route(
                                 "GetSignInMethods",

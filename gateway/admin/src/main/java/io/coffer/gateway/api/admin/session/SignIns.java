@@ -22,8 +22,8 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.safeguard.GuardedCall;
 import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.audit.AuditEvent;
@@ -37,7 +37,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks the proofs with which people sign in. Thread-safe. */
-record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers) {
+record SignIns(AdminDependencies dependencies, Federation federation, BrowserSessions browsers) {
     /** Longer than any name that exists. */
     private static final int MAX_NAME = 255;
 
@@ -71,7 +71,7 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
         if (!REDIRECT.matcher(redirectUri).matches()) {
             throw AdminException.invalid("'redirectUri' must be the console's address, without a fragment");
         }
-        CodeRequest asked = CodeRequest.of(request.required("provider"), redirectUri, parts.secrets());
+        CodeRequest asked = CodeRequest.of(request.required("provider"), redirectUri, dependencies.secrets());
         String url = federation.signInPage(asked, request.flag("fresh"));
         request.browser()
                 .setCookie(browsers.pending().keep(asked, request.signed().secure()));
@@ -100,12 +100,13 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
             removeLostDevice(request.signed(), session.identity());
         }
         return browsers.with(
-                session, parts.identities().factors().challenge(session.identity(), request.optional("oneTimeCode")));
+                session,
+                dependencies.identities().factors().challenge(session.identity(), request.optional("oneTimeCode")));
     }
 
     /** An operator who has only a password gets no session in which to ask for this. */
     private void removeLostDevice(Request http, Identity.Signed who) throws RequestException {
-        Identities identities = parts.identities();
+        Identities identities = dependencies.identities();
         Request signed = http.authenticated(
                 http.id(), new Authentication(who, http.payload(), http.headers()), http.peer(), http.nowMillis());
         ActCheck check = identities
@@ -142,8 +143,9 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
         String password = request.required("password");
         String code = request.optional("oneTimeCode");
         Party client = Party.at(request.signed().peer().address().getAddress(), claimed);
-        Passwords passwords = parts.identities().passwords();
-        Account account = parts.identities().tenants().findAccount(accountName).orElse(null);
+        Passwords passwords = dependencies.identities().passwords();
+        Account account =
+                dependencies.identities().tenants().findAccount(accountName).orElse(null);
         if (account == null || userName.isEmpty()) {
             Password proven = passwords.verifyOfRoot(client, account, password, code);
             return pass(
@@ -152,7 +154,8 @@ record SignIns(AdminParts parts, Federation federation, BrowserSessions browsers
         }
         User user = passwords.verify(
                 client,
-                parts.identities()
+                dependencies
+                        .identities()
                         .entities()
                         .find(User.class, account.id(), userName)
                         .orElse(null),

@@ -12,8 +12,8 @@ import io.coffer.common.seal.Sealer;
 import io.coffer.common.trust.ClientTrust;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Route;
@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** The routes for the roots that clients trust, and for the switch that follows a renewal. */
-public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier isCluster) {
+public record AuthorityRoutes(AdminDependencies dependencies, Sealer sealer, BooleanSupplier isCluster) {
     public record Roots(
             @Meaning("In PEM. During an overlap, it has the roots of both authorities.")
             String certificate) {}
@@ -83,10 +83,10 @@ public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier i
         if (!isCluster.getAsBoolean()) {
             throw AdminException.invalid("a single node has no authority; give clients its keys/certificate.pem");
         }
-        if (!parts.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
+        if (!dependencies.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
-        ClientTrust trust = ClientTrust.stored(parts.metadata()).read().value();
+        ClientTrust trust = ClientTrust.stored(dependencies.metadata()).read().value();
         if (trust.roots().isEmpty() || trust.authorities().getLast().roots().isEmpty()) {
             throw new AdminException(
                     409,
@@ -98,7 +98,7 @@ public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier i
 
     private CertificateSwitch switchOver(AdminRequest request)
             throws AdminException, RequestException, RefusedException {
-        NamedValue<ClientTrust, RequestException> value = ClientTrust.stored(parts.metadata());
+        NamedValue<ClientTrust, RequestException> value = ClientTrust.stored(dependencies.metadata());
         ClientTrust before = value.read().value();
         requireNoRenewal();
         ClusterKey key = sealer.key();
@@ -106,14 +106,14 @@ public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier i
             request.check().protectUnlessOnHost(Act.CHANGE_ENDPOINT, "the certificates for clients");
             value.update(now -> {
                 requireNoRenewal();
-                return now.switching(key, parts.clock().millis());
+                return now.switching(key, dependencies.clock().millis());
             });
         }
         return new CertificateSwitch(before.hasFormerCertificates(), before.hasFormerKeys(key));
     }
 
     private void requireNoRenewal() throws AdminException, RequestException {
-        if (Renewal.stored(parts.metadata())
+        if (Renewal.stored(dependencies.metadata())
                 .read()
                 .value()
                 .filter(Renewal::isRunning)
@@ -126,7 +126,7 @@ public record AuthorityRoutes(AdminParts parts, Sealer sealer, BooleanSupplier i
     }
 
     private CertificatePins pins() throws RequestException {
-        MetadataService metadata = parts.metadata();
+        MetadataService metadata = dependencies.metadata();
         boolean overlap = ClientTrust.stored(metadata).read().value().hasFormerCertificates();
         List<CertificatePin> pins = new ArrayList<>();
         SharedAddresses shared = SharedAddresses.stored(metadata).read().value();

@@ -17,8 +17,8 @@ import io.coffer.gateway.access.key.KeyPurpose;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.admin.key.KeyPurposes;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -55,7 +55,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Sets up a backup target. Foreseeable refusals come before the first change, and the key is made last. Thread-safe. */
 public record BackupTargetRoutes(
-        AdminParts parts,
+        AdminDependencies dependencies,
         SetupSteps steps,
         KnownTargets targets,
         NewBuckets defaults,
@@ -144,7 +144,9 @@ public record BackupTargetRoutes(
                 ? "YOUR_BUCKET"
                 : KeyPurposes.checkedBucket(request.parameter("bucket"));
         String region = request.parameter("region").isEmpty()
-                ? Regions.of(parts.switches().ofAccountNow(caller.account().id()))
+                ? Regions.of(dependencies
+                                .switches()
+                                .ofAccountNow(caller.account().id()))
                         .standard()
                 : request.parameter("region");
         ProgramLines.Endpoint endpoint = endpoint(request, region);
@@ -205,7 +207,7 @@ public record BackupTargetRoutes(
         List<String> warnings = new ArrayList<>();
         try {
             if (bucket == null) {
-                Switches switches = parts.switches().ofAccountNow(owner.accountId());
+                Switches switches = dependencies.switches().ofAccountNow(owner.accountId());
                 TargetChecks.requireReadable(program, switches);
                 steps.createBucket(request, owner, name, locks, switches.get(Switch.BUCKET_NAMING));
                 done.add("the bucket was created");
@@ -247,7 +249,7 @@ public record BackupTargetRoutes(
     /** The holder of the new key, who also creates the bucket. A caller who may make an account's own keys has that power already. */
     private Identity.Signed owner(AdminRequest request) throws AdminException, RequestException {
         Caller caller = request.caller();
-        AdminScopeCheck reach = new AdminScopeCheck(parts);
+        AdminScopeCheck reach = new AdminScopeCheck(dependencies);
         Account account =
                 request.has("account") ? reach.account(request, request.required("account")) : caller.account();
         // A named operator usually has no rights in S3, so the target goes to its account.
@@ -265,7 +267,8 @@ public record BackupTargetRoutes(
             throw AdminException.denied("the account is disabled; enable it first");
         }
         if (!account.tenant().isEmpty()
-                && parts.identities()
+                && dependencies
+                        .identities()
                         .tenants()
                         .find(account.tenant())
                         .filter(Tenant::enabled)
@@ -298,7 +301,7 @@ public record BackupTargetRoutes(
             changes(request).giveQuota(bucket);
         }
         boolean checksNames = program == KeyPurpose.RESTIC
-                && parts.buckets().usage(bucket).stream()
+                && dependencies.buckets().usage(bucket).stream()
                         .allMatch(usage -> usage.versions() + usage.keptVersions() == 0);
         return changes(request).replace(bucket, null, checksNames ? fresh.checkingNames() : fresh);
     }
@@ -311,12 +314,12 @@ public record BackupTargetRoutes(
         // Until an upgrade is finished, a new address replaces the shared certificate.
         boolean lasts = presented != null
                 && CertificateAuthority.isLasting(presented)
-                && parts.metadata().hasReached(KnownVersions.RELEASE_0_6);
+                && dependencies.metadata().hasReached(KnownVersions.RELEASE_0_6);
         return new ProgramLines.Endpoint(
                 addresses.s3(headers),
                 region,
                 presented == null ? null : own,
-                lasts ? AuthorityRoutes.stored(parts.metadata()) : "",
+                lasts ? AuthorityRoutes.stored(dependencies.metadata()) : "",
                 lasts ? presented : null);
     }
 
@@ -335,7 +338,7 @@ public record BackupTargetRoutes(
             String key = action.endsWith("Bucket") ? null : "any-key";
             Verdict verdict = bucket == null
                     ? SetupSteps.verdict(holder, action, key == null ? name : name + "/" + key)
-                    : holder.verdictOn(bucket, key, action, parts.resources());
+                    : holder.verdictOn(bucket, key, action, dependencies.resources());
             if (!verdict.isAllowed()) {
                 throw AdminException.denied(
                         "the key would not work, because its owner lacks " + action + " in the bucket '" + name
@@ -388,9 +391,11 @@ public record BackupTargetRoutes(
             List<String> warnings)
             throws AdminException, BackupException, RefusedException, RequestException {
         // An earlier attempt may have stored a setting that has not reached every partition.
-        Bucket stored =
-                parts.buckets().find(bucket.id()).orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET));
-        parts.buckets().settle(stored);
+        Bucket stored = dependencies
+                .buckets()
+                .find(bucket.id())
+                .orElseThrow(() -> new RequestException(RequestError.NO_SUCH_BUCKET));
+        dependencies.buckets().settle(stored);
         ProgramLines.Endpoint endpoint = endpoint(request, bucket.region());
         warnings.addAll(checks().warnings(program, stored, endpoint.address()));
         if (window == 0) {
@@ -401,9 +406,10 @@ public record BackupTargetRoutes(
                     "The lines name only this host, so backups stop when it fails. Give the cluster a shared name first.");
         }
         KnownTarget known = targets.survey().fitness().find(stored);
-        long quota = TargetFitness.ownQuota(parts.metadata().allowances().uses(stored));
+        long quota = TargetFitness.ownQuota(dependencies.metadata().allowances().uses(stored));
         boolean hasRepository = program == KeyPurpose.RESTIC
-                && new ObjectLookup(parts.metadata()).find(bucket, KnownTarget.RESTIC_CONFIG, VersionSelector.LATEST)
+                && new ObjectLookup(dependencies.metadata())
+                                .find(bucket, KnownTarget.RESTIC_CONFIG, VersionSelector.LATEST)
                         != null;
         JsonNode key = steps.call(
                 request,

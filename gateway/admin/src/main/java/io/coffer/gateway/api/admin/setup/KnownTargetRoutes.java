@@ -7,8 +7,8 @@ import io.coffer.gateway.access.key.KeyPurpose;
 import io.coffer.gateway.api.admin.key.KeyPurposes;
 import io.coffer.gateway.api.admin.language.Language;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that show and change the backup targets that the store remembers. Thread-safe. */
-public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTargets targets) {
+public record KnownTargetRoutes(AdminDependencies dependencies, AdminScopeCheck reach, KnownTargets targets) {
     static final Field LONGEST_LOCK = Field.name(
             "longestLock",
             "The longest lock that a request can set, such as 400d, or off. With a length, holds are refused.");
@@ -104,7 +104,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
     }
 
     private Page<ListedTarget> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        BucketsReply page = parts.buckets().list(null, "", request.parameter("after"), "", request.limit());
+        BucketsReply page = dependencies.buckets().list(null, "", request.parameter("after"), "", request.limit());
         return Page.of(
                 targets.survey().examine(page.buckets()).stream()
                         .map(state -> ListedTarget.of(state, request.language()))
@@ -113,7 +113,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
     }
 
     private ListedTarget accept(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Bucket bucket = new NamedBuckets(parts, reach).allowed(request);
+        Bucket bucket = new NamedBuckets(dependencies, reach).allowed(request);
         KnownTarget before = targets.survey().fitness().find(bucket);
         if (before == null && !request.has("program")) {
             throw new AdminException(
@@ -135,7 +135,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
         }
         return targets
                 .survey()
-                .examine(parts.buckets().find(bucket.id()).stream().toList())
+                .examine(dependencies.buckets().find(bucket.id()).stream().toList())
                 .stream()
                 .map(state -> ListedTarget.of(state, request.language()))
                 .findFirst()
@@ -143,7 +143,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
     }
 
     private void forget(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Bucket bucket = new NamedBuckets(parts, reach).allowed(request);
+        Bucket bucket = new NamedBuckets(dependencies, reach).allowed(request);
         KnownTarget before = targets.survey().fitness().find(bucket);
         if (before == null) {
             throw new AdminException(404, "NoSuchBackupTarget", "the bucket is not known as a backup target");
@@ -155,7 +155,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
         targets.boundNewOnes();
         String after = "";
         do {
-            var keys = parts.identities().keys().list(null, null, after, AdminRequest.MAX_LIMIT);
+            var keys = dependencies.identities().keys().list(null, null, after, AdminRequest.MAX_LIMIT);
             for (Map.Entry<Bucket, KeyPurpose> one :
                     targets.unknownAmong(keys.items()).entrySet()) {
                 Bucket bucket = one.getKey();
@@ -168,7 +168,7 @@ public record KnownTargetRoutes(AdminParts parts, AdminScopeCheck reach, KnownTa
             after = keys.next();
         } while (!after.isEmpty());
         List<Bucket> known = new ArrayList<>();
-        Pages.forEach(parts.buckets().pages(null), bucket -> {
+        Pages.forEach(dependencies.buckets().pages(null), bucket -> {
             if (KnownTarget.isTarget(bucket)) {
                 known.add(bucket);
             }

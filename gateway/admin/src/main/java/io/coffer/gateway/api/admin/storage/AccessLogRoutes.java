@@ -2,7 +2,7 @@ package io.coffer.gateway.api.admin.storage;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.api.admin.route.Access;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
@@ -25,8 +25,8 @@ public final class AccessLogRoutes {
 
     private AccessLogRoutes() {}
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, LogConfigurations logging) {
-        NamedBuckets named = new NamedBuckets(parts, reach);
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, LogConfigurations logging) {
+        NamedBuckets named = new NamedBuckets(dependencies, reach);
         return List.of(Route.route(
                         "GetAccessLog",
                         "GET buckets/{bucket}/access-log",

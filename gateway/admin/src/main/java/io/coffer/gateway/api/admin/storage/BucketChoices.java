@@ -6,7 +6,7 @@ import io.coffer.common.cluster.Sites;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.DefaultPoliciesReply;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
@@ -25,9 +25,9 @@ final class BucketChoices {
     private final Protections protections;
     private final SwitchSource source;
 
-    BucketChoices(AdminParts parts) {
-        this.protections = parts.protections();
-        this.source = parts.switches();
+    BucketChoices(AdminDependencies dependencies) {
+        this.protections = dependencies.protections();
+        this.source = dependencies.switches();
     }
 
     record BucketOptions(

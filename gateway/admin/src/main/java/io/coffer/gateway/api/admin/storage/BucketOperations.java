@@ -12,8 +12,8 @@ import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.settings.Holder;
 import io.coffer.gateway.access.settings.ProfileChanges;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
@@ -48,18 +48,19 @@ final class BucketOperations {
     private final ProfileChanges profiles;
     private final Supplier<BucketSurvey> surveys;
 
-    BucketOperations(AdminParts parts, AdminScopeCheck reach, Supplier<BucketSurvey> surveys, AccessCheck access) {
-        this.resources = parts.resources();
+    BucketOperations(
+            AdminDependencies dependencies, AdminScopeCheck reach, Supplier<BucketSurvey> surveys, AccessCheck access) {
+        this.resources = dependencies.resources();
         this.access = access;
         this.surveys = surveys;
 
         this.reach = reach;
-        this.named = new NamedBuckets(parts, reach);
-        this.suspensions = new Suspensions(parts);
-        this.profiles = parts.profiles();
-        this.protections = parts.protections();
-        this.buckets = parts.buckets();
-        this.windows = new RecoveryWindows(parts.metadata(), buckets);
+        this.named = new NamedBuckets(dependencies, reach);
+        this.suspensions = new Suspensions(dependencies);
+        this.profiles = dependencies.profiles();
+        this.protections = dependencies.protections();
+        this.buckets = dependencies.buckets();
+        this.windows = new RecoveryWindows(dependencies.metadata(), buckets);
     }
 
     Page<BucketJson.ListedBucket> list(AdminRequest request) throws AdminException, RefusedException, RequestException {

@@ -9,7 +9,7 @@ import io.coffer.common.metadata.quota.Quantity;
 import io.coffer.common.metadata.quota.QuotaHolder;
 import io.coffer.common.metadata.quota.QuotaLimits;
 import io.coffer.common.metadata.quota.QuotaQuery;
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes the buckets of one page of a list, and reads each of their quotas once. Used by the request's thread. */
 public final class BucketSurvey {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final DeliveryAccess delivery;
     private final KeyStore keys;
     private final Map<Long, Optional<List<QuotaUse>>> quotas = new HashMap<>();
@@ -63,15 +63,15 @@ public final class BucketSurvey {
         boolean allows(String action) throws RequestException;
     }
 
-    BucketSurvey(AdminParts parts, DeliveryAccess delivery, KeyStore keys) {
-        this.parts = parts;
+    BucketSurvey(AdminDependencies dependencies, DeliveryAccess delivery, KeyStore keys) {
+        this.dependencies = dependencies;
         this.delivery = delivery;
         this.keys = keys;
     }
 
     BucketStatus status(Bucket bucket, Permission caller) throws RequestException {
         BucketEncryption encryption = bucket.settings().encryption();
-        boolean encrypted = parts.metadata().hasReached(KnownVersions.RELEASE_0_6)
+        boolean encrypted = dependencies.metadata().hasReached(KnownVersions.RELEASE_0_6)
                 || keys.hasGivenKey()
                 || (encryption != null && encryption.method() != null);
         Optional<QuotaUse> own = caller.allows("s3:ListBucket")
@@ -82,7 +82,9 @@ public final class BucketSurvey {
                         .findFirst()
                 : Optional.empty();
         return new BucketStatus(
-                caller.allows("s3:GetBucketPolicyStatus") ? delivery.isPublicAnywhere(bucket, parts.resources()) : null,
+                caller.allows("s3:GetBucketPolicyStatus")
+                        ? delivery.isPublicAnywhere(bucket, dependencies.resources())
+                        : null,
                 caller.allows("s3:GetBucketVersioning") ? bucket.versioning() == Versioning.ENABLED : null,
                 caller.allows("s3:GetBucketObjectLockConfiguration")
                         ? bucket.settings().partition().lock().enabled()
@@ -120,7 +122,7 @@ public final class BucketSurvey {
 
     private Optional<List<QuotaUse>> read(long quota) {
         try {
-            return Optional.of(parts.metadata().allowances().uses(new QuotaQuery.GetQuota(quota)));
+            return Optional.of(dependencies.metadata().allowances().uses(new QuotaQuery.GetQuota(quota)));
         } catch (RefusedException | RequestException _) {
             // A quota spans the groups of other buckets, whose failure must not hide this one.
             return Optional.empty();

@@ -9,8 +9,8 @@ import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.rewrite.Conversion;
 import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -39,13 +39,13 @@ public final class ConversionRoutes {
     private final ProtectionOperations policies;
     private final SwitchSource switches;
 
-    ConversionRoutes(AdminParts parts, AdminScopeCheck reach, Tiers tiers) {
-        this.metadata = parts.metadata();
-        this.buckets = parts.buckets();
-        this.named = new NamedBuckets(parts, reach);
-        this.protections = parts.protections();
-        this.policies = new ProtectionOperations(parts, reach, tiers);
-        this.switches = parts.switches();
+    ConversionRoutes(AdminDependencies dependencies, AdminScopeCheck reach, Tiers tiers) {
+        this.metadata = dependencies.metadata();
+        this.buckets = dependencies.buckets();
+        this.named = new NamedBuckets(dependencies, reach);
+        this.protections = dependencies.protections();
+        this.policies = new ProtectionOperations(dependencies, reach, tiers);
+        this.switches = dependencies.switches();
     }
 
     public record ListedConversion(

@@ -8,10 +8,10 @@ import io.coffer.gateway.access.auth.BucketAccess;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Scope;
@@ -34,12 +34,12 @@ public final class OwnBuckets {
     private final ResourceFacts resources;
     private final Supplier<BucketSurvey> surveys;
 
-    OwnBuckets(AdminParts parts, DeliveryParts delivery, Supplier<BucketSurvey> surveys) {
+    OwnBuckets(AdminDependencies dependencies, DeliveryDependencies delivery, Supplier<BucketSurvey> surveys) {
         this.surveys = surveys;
-        this.resources = parts.resources();
-        this.buckets = parts.buckets();
-        this.protections = parts.protections();
-        this.access = new BucketAccess(delivery.access(), parts.resources());
+        this.resources = dependencies.resources();
+        this.buckets = dependencies.buckets();
+        this.protections = dependencies.protections();
+        this.access = new BucketAccess(delivery.access(), dependencies.resources());
     }
 
     public record OwnBucket(

@@ -6,10 +6,10 @@ import io.coffer.gateway.access.auth.BucketAccess;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.IdentityAccess;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Route;
@@ -45,14 +45,14 @@ final class OwnPermissions {
             "s3:PutObjectVersionTagging",
             Switch.TAGGING);
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final BucketAccess access;
     private final List<Route> routes;
 
-    OwnPermissions(AdminParts parts, DeliveryParts delivery, List<Route> routes) {
+    OwnPermissions(AdminDependencies dependencies, DeliveryDependencies delivery, List<Route> routes) {
         this.routes = routes;
-        this.parts = parts;
-        this.access = new BucketAccess(delivery.access(), parts.resources());
+        this.dependencies = dependencies;
+        this.access = new BucketAccess(delivery.access(), dependencies.resources());
     }
 
     record S3Permissions(
@@ -91,7 +91,7 @@ final class OwnPermissions {
                 caller.identity().principal(),
                 caller.identity().rights(),
                 caller.facts(),
-                bucket == null ? null : parts.resources().policy(bucket),
+                bucket == null ? null : dependencies.resources().policy(bucket),
                 bucket == null ? caller.account().id() : bucket.owner());
         Resource.InS3 object = bucket == null
                 ? new Resource.InS3(name, key)
@@ -106,9 +106,9 @@ final class OwnPermissions {
                 ? prospects.newBuckets()
                 : Set.of(new Resource.InS3(object.bucket(), null, object.anyCase()));
         Switches switches = bucket == null
-                ? parts.switches().ofAccount(caller.account().id())
-                : parts.resources().switches(bucket);
-        boolean onlyReads = parts.identities().safeguards().lacksSecondFactor(caller.identity());
+                ? dependencies.switches().ofAccount(caller.account().id())
+                : dependencies.resources().switches(bucket);
+        boolean onlyReads = dependencies.identities().safeguards().lacksSecondFactor(caller.identity());
         List<String> actions = new ArrayList<>();
         for (String action : S3Actions.all()) {
             Set<Resource> samples = switch (Objects.requireNonNull(S3Actions.scope(action))) {
@@ -139,7 +139,7 @@ final class OwnPermissions {
                     || action.isEmpty()
                     || (bucket != null
                             && bucket.owner().equals(caller.account().id())
-                            && caller.verdictOn(bucket, null, action, parts.resources())
+                            && caller.verdictOn(bucket, null, action, dependencies.resources())
                                     .isAllowed());
         } catch (AdminException _) {
             return false;
@@ -149,7 +149,7 @@ final class OwnPermissions {
     /** Another account's bucket counts as missing unless the caller oversees it or can work in it, so that strangers learn nothing about its policy. */
     private @Nullable Bucket known(AdminRequest request, String name) throws RequestException {
         Account account = request.caller().account();
-        Bucket bucket = parts.resources().bucket(name, account.tenant());
+        Bucket bucket = dependencies.resources().bucket(name, account.tenant());
         return bucket != null
                         && (bucket.owner().equals(account.id())
                                 || oversees(request.caller(), bucket)
@@ -160,7 +160,8 @@ final class OwnPermissions {
 
     private boolean oversees(Caller caller, Bucket bucket) throws RequestException {
         return caller.operator().isOfCluster()
-                || parts.identities()
+                || dependencies
+                        .identities()
                         .tenants()
                         .findAccount(bucket.owner().value())
                         .filter(owner -> IdentityAccess.administers(caller, owner))

@@ -12,8 +12,8 @@ import io.coffer.common.metadata.bucket.DefaultPoliciesReply;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -42,9 +42,9 @@ public final class ProtectionOperations {
     private final ClassCatalog classes;
     private final AdminScopeCheck reach;
 
-    ProtectionOperations(AdminParts parts, AdminScopeCheck reach, Tiers tiers) {
-        this.metadata = parts.metadata();
-        this.protections = parts.protections();
+    ProtectionOperations(AdminDependencies dependencies, AdminScopeCheck reach, Tiers tiers) {
+        this.metadata = dependencies.metadata();
+        this.protections = dependencies.protections();
         this.classes = tiers.classes();
         this.reach = reach;
     }

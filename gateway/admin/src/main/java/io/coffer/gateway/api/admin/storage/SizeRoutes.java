@@ -14,11 +14,11 @@ import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.access.auth.BucketAccess;
 import io.coffer.gateway.access.request.UploadIds;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Page;
@@ -46,7 +46,7 @@ public final class SizeRoutes {
     /** A part counts only when it is complete, which can take hours, and some backup programs pause during the working day. */
     private static final Duration IDLE = Duration.ofDays(1);
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final NamedBuckets named;
     private final ObjectLookup lookup;
     private final BucketLister lister;
@@ -83,12 +83,16 @@ public final class SizeRoutes {
             @Meaning("Whether lastActive is more than a day ago.")
             boolean idle) {}
 
-    SizeRoutes(AdminParts parts, AdminScopeCheck reach, ObjectService objects, DeliveryParts delivery) {
-        this.parts = parts;
-        this.named = new NamedBuckets(parts, reach);
+    SizeRoutes(
+            AdminDependencies dependencies,
+            AdminScopeCheck reach,
+            ObjectService objects,
+            DeliveryDependencies delivery) {
+        this.dependencies = dependencies;
+        this.named = new NamedBuckets(dependencies, reach);
         this.lookup = objects.lookup();
-        this.lister = new BucketLister(parts.metadata());
-        this.access = new BucketAccess(delivery.access(), parts.resources());
+        this.lister = new BucketLister(dependencies.metadata());
+        this.access = new BucketAccess(delivery.access(), dependencies.resources());
     }
 
     List<Route> all() {
@@ -110,7 +114,7 @@ public final class SizeRoutes {
 
     /** Only the bytes of older versions have no counter. The search for them ends as soon as all are found. */
     private DividedSize size(Bucket bucket) throws RequestException {
-        List<UsageReply> usage = parts.buckets().usage(bucket);
+        List<UsageReply> usage = dependencies.buckets().usage(bucket);
         long older = sum(usage, part -> part.versions() - part.objects());
         LongSummaryStatistics found = new LongSummaryStatistics();
         String key = "";
@@ -186,7 +190,7 @@ public final class SizeRoutes {
                         Times.text(upload.initiatedMillis()),
                         shown ? sent.stream().mapToLong(ObjectPart::size).sum() : null,
                         shown ? Times.text(active) : null,
-                        shown && parts.clock().millis() - active > IDLE.toMillis()));
+                        shown && dependencies.clock().millis() - active > IDLE.toMillis()));
                 read += sent.size();
                 cursor = upload.id() + "/" + upload.key();
             }

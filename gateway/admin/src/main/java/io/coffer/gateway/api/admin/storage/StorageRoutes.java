@@ -6,9 +6,9 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Access.SIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.health.ClusterHealth;
@@ -25,26 +25,26 @@ public final class StorageRoutes {
     private StorageRoutes() {}
 
     public static List<Route> of(
-            AdminParts parts,
+            AdminDependencies dependencies,
             AdminScopeCheck reach,
             ObjectService objects,
             KeyStore keys,
             KeyRewraps rewraps,
-            DeliveryParts delivery,
+            DeliveryDependencies delivery,
             Tiers tiers,
             ClusterHealth health,
             List<Route> all) {
-        Supplier<BucketSurvey> surveys = () -> new BucketSurvey(parts, delivery.openness(), keys);
+        Supplier<BucketSurvey> surveys = () -> new BucketSurvey(dependencies, delivery.openness(), keys);
         return Stream.of(
-                        buckets(new BucketOperations(parts, reach, surveys, delivery.access())),
-                        own(new OwnBuckets(parts, delivery, surveys), new BucketChoices(parts)),
-                        new SizeRoutes(parts, reach, objects, delivery).all(),
-                        new WebsiteRoutes(parts, reach, objects, delivery).all(),
-                        new ConversionRoutes(parts, reach, tiers).all(),
-                        List.of(new OwnPermissions(parts, delivery, all).route()),
+                        buckets(new BucketOperations(dependencies, reach, surveys, delivery.access())),
+                        own(new OwnBuckets(dependencies, delivery, surveys), new BucketChoices(dependencies)),
+                        new SizeRoutes(dependencies, reach, objects, delivery).all(),
+                        new WebsiteRoutes(dependencies, reach, objects, delivery).all(),
+                        new ConversionRoutes(dependencies, reach, tiers).all(),
+                        List.of(new OwnPermissions(dependencies, delivery, all).route()),
                         protection(
-                                new ProtectionOperations(parts, reach, tiers),
-                                new PlanOperations(parts.protections(), parts.disks(), health)),
+                                new ProtectionOperations(dependencies, reach, tiers),
+                                new PlanOperations(dependencies.protections(), dependencies.disks(), health)),
                         keyStore(new MasterKeyOperations(reach, keys, rewraps)))
                 .flatMap(List::stream)
                 .toList();

@@ -9,8 +9,8 @@ import io.coffer.common.metadata.tier.StorageClass;
 import io.coffer.common.metadata.tier.TierUsage;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -107,18 +107,18 @@ public final class TierRoutes {
             @Meaning("The restores in progress.") long restores) {}
 
     private TierRoutes(
-            AdminParts parts, AdminScopeCheck reach, Remotes remotes, Replications replications, Tiers tiers) {
-        this.metadata = parts.metadata();
+            AdminDependencies dependencies, AdminScopeCheck reach, Remotes remotes, Replications replications, Tiers tiers) {
+        this.metadata = dependencies.metadata();
         this.tiers = tiers;
         this.remotes = remotes;
         this.owners = replications.site().owners();
-        this.protections = parts.protections();
-        this.policies = new ProtectionOperations(parts, reach, tiers);
+        this.protections = dependencies.protections();
+        this.policies = new ProtectionOperations(dependencies, reach, tiers);
     }
 
     public static List<Route> of(
-            AdminParts parts, AdminScopeCheck reach, Remotes remotes, Replications replications, Tiers tiers) {
-        TierRoutes routes = new TierRoutes(parts, reach, remotes, replications, tiers);
+            AdminDependencies dependencies, AdminScopeCheck reach, Remotes remotes, Replications replications, Tiers tiers) {
+        TierRoutes routes = new TierRoutes(dependencies, reach, remotes, replications, tiers);
         return List.of(
                 Route.route("ListTiers", "GET tiers", Access.READ_ONLY, "Lists the defined storage classes.")
                         .lists(ListedTier.class, routes::list),

@@ -4,11 +4,11 @@ import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
-import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.admin.route.DeliveryDependencies;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Route;
@@ -24,16 +24,20 @@ import java.util.List;
 
 /** The routes that tell why a website is not seen. They name objects, so the lesser operators may not call them. */
 final class WebsiteRoutes {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final ObjectService objects;
-    private final DeliveryParts delivery;
+    private final DeliveryDependencies delivery;
     private final NamedBuckets buckets;
 
-    WebsiteRoutes(AdminParts parts, AdminScopeCheck reach, ObjectService objects, DeliveryParts delivery) {
-        this.parts = parts;
+    WebsiteRoutes(
+            AdminDependencies dependencies,
+            AdminScopeCheck reach,
+            ObjectService objects,
+            DeliveryDependencies delivery) {
+        this.dependencies = dependencies;
         this.objects = objects;
         this.delivery = delivery;
-        this.buckets = new NamedBuckets(parts, reach);
+        this.buckets = new NamedBuckets(dependencies, reach);
     }
 
     List<Route> all() {
@@ -67,13 +71,16 @@ final class WebsiteRoutes {
                 delivery.openness(),
                 new AnonymousVisitors(delivery.access(), delivery.openness()));
         return new SiteCheck(rules, new ObjectServer(delivery.objects()), delivery.addresses())
-                .of(bucket, parts.resources().switches(bucket), parts.clock().millis());
+                .of(
+                        bucket,
+                        dependencies.resources().switches(bucket),
+                        dependencies.clock().millis());
     }
 
     private Page<WrongTypes.WrongType> types(AdminRequest request, boolean correct)
             throws AdminException, RequestException {
         Bucket bucket = buckets.allowed(request);
-        if (request.scope() != Scope.CLUSTER && parts.resources().isSuspended(bucket.owner())) {
+        if (request.scope() != Scope.CLUSTER && dependencies.resources().isSuspended(bucket.owner())) {
             throw AdminException.denied("the account that owns the bucket is disabled");
         }
         WrongTypes.Found found =

@@ -9,8 +9,8 @@ import io.coffer.common.metadata.usage.UsageFilter;
 import io.coffer.common.metadata.usage.UsageName;
 import io.coffer.common.metadata.usage.UsageSubject;
 import io.coffer.common.unit.Months;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Csv;
@@ -39,7 +39,7 @@ public final class StatementRoutes {
 
     private static final UsageSubject NO_TENANT = UsageSubject.CLUSTER.child(UsageName.NONE);
 
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final UsageReports usage;
     private final AdminScopeCheck reach;
     private final UsageRequests requests;
@@ -48,16 +48,16 @@ public final class StatementRoutes {
     /** All pages of an export use the same month and prices. */
     private record Selection(UsageFilter filter, YearMonth month, PriceList prices) {}
 
-    private StatementRoutes(AdminParts parts, AdminScopeCheck reach, UsageReports usage) {
-        this.parts = parts;
+    private StatementRoutes(AdminDependencies dependencies, AdminScopeCheck reach, UsageReports usage) {
+        this.dependencies = dependencies;
         this.usage = usage;
         this.reach = reach;
-        this.requests = new UsageRequests(reach, parts.clock());
-        this.prices = new StoredPrices(parts.metadata());
+        this.requests = new UsageRequests(reach, dependencies.clock());
+        this.prices = new StoredPrices(dependencies.metadata());
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, UsageReports usage) {
-        StatementRoutes routes = new StatementRoutes(parts, reach, usage);
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, UsageReports usage) {
+        StatementRoutes routes = new StatementRoutes(dependencies, reach, usage);
         return List.of(
                 Route.route(
                                 "ListStatements",
@@ -102,7 +102,7 @@ public final class StatementRoutes {
                 && (request.scope() == Scope.TENANT || !filter.tenant().isEmpty())) {
             throw billedToTenant();
         }
-        YearMonth month = Times.month(request.parameter("month"), parts.clock());
+        YearMonth month = Times.month(request.parameter("month"), dependencies.clock());
         return new Selection(
                 filter,
                 month,
@@ -123,7 +123,7 @@ public final class StatementRoutes {
         if (rows.items().isEmpty() && after.isEmpty()) {
             refuseWrongNames(request, selection.filter());
         }
-        Instant now = parts.clock().instant();
+        Instant now = dependencies.clock().instant();
         return new Page<>(
                 rows.items().stream()
                         .map(row -> MonthlyStatement.of(month, row, selection.prices(), now))
@@ -153,7 +153,7 @@ public final class StatementRoutes {
     /** Deleted tenants and accounts keep their statements, so a name is checked only if it has none. */
     private void refuseWrongNames(AdminRequest request, UsageFilter filter)
             throws AdminException, RefusedException, RequestException {
-        new SubjectCheck(parts, reach, usage).requireKnown(request, filter);
+        new SubjectCheck(dependencies, reach, usage).requireKnown(request, filter);
         if (!filter.account().isEmpty()
                 && !reach.account(request, filter.account()).tenant().isEmpty()) {
             throw billedToTenant();

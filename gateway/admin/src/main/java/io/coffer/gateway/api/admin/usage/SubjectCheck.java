@@ -4,8 +4,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.usage.UsageFilter;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.core.error.RequestException;
@@ -14,12 +14,12 @@ import java.util.List;
 
 /** Distinguishes a wrong name from a subject without usage. A name outside the caller's reach gets the same answer as an unknown one. */
 final class SubjectCheck {
-    private final AdminParts parts;
+    private final AdminDependencies dependencies;
     private final UsageReports usage;
     private final AdminScopeCheck reach;
 
-    SubjectCheck(AdminParts parts, AdminScopeCheck reach, UsageReports usage) {
-        this.parts = parts;
+    SubjectCheck(AdminDependencies dependencies, AdminScopeCheck reach, UsageReports usage) {
+        this.dependencies = dependencies;
         this.usage = usage;
         this.reach = reach;
     }
@@ -58,7 +58,8 @@ final class SubjectCheck {
     }
 
     private boolean hasBucket(AdminRequest request, UsageFilter filter, String tenant) throws RequestException {
-        Bucket bucket = parts.metadata().findBucket(filter.bucket(), tenant).orElse(null);
+        Bucket bucket =
+                dependencies.metadata().findBucket(filter.bucket(), tenant).orElse(null);
         return bucket != null
                 && bucket.name().equals(filter.bucket())
                 && reach.owner(request, bucket.owner())

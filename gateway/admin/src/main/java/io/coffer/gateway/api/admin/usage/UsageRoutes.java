@@ -12,8 +12,8 @@ import io.coffer.common.metadata.usage.UsageFilter;
 import io.coffer.gateway.access.share.AnswerMemory;
 import io.coffer.gateway.access.share.MemoryLease;
 import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Csv;
@@ -48,12 +48,12 @@ public final class UsageRoutes {
         this.subjects = subjects;
     }
 
-    public static List<Route> of(AdminParts parts, AdminScopeCheck reach, UsageReports usage) {
+    public static List<Route> of(AdminDependencies dependencies, AdminScopeCheck reach, UsageReports usage) {
         UsageRoutes routes = new UsageRoutes(
                 usage,
-                new UsageRequests(reach, parts.clock()),
-                new SubjectCheck(parts, reach, usage),
-                parts.identities().shares().answers());
+                new UsageRequests(reach, dependencies.clock()),
+                new SubjectCheck(dependencies, reach, usage),
+                dependencies.identities().shares().answers());
         return List.of(
                 Route.route(
                                 "GetUsageReport",

@@ -12,8 +12,8 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.access.safeguard.Act;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.AdminException;
-import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Meaning;
@@ -41,8 +41,8 @@ public final class LostVolumeOperations {
     private final MetadataService metadata;
     private final LostVolumes volumes;
 
-    LostVolumeOperations(AdminParts parts, Verifier verifier) {
-        this.metadata = parts.metadata();
+    LostVolumeOperations(AdminDependencies dependencies, Verifier verifier) {
+        this.metadata = dependencies.metadata();
         this.volumes = verifier.lostVolumes();
     }
 

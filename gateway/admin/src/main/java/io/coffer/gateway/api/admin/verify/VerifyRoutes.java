@@ -3,7 +3,7 @@ package io.coffer.gateway.api.admin.verify;
 import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
-import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminDependencies;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.feature.verify.Verifier;
@@ -34,9 +34,9 @@ public final class VerifyRoutes {
     }
 
     /** The routes for lost volumes, and for the verification in the background. */
-    public static List<Route> of(AdminParts parts, Verifier verifier) {
+    public static List<Route> of(AdminDependencies dependencies, Verifier verifier) {
         return Stream.of(
-                        new LostVolumeOperations(parts, verifier).routes(),
+                        new LostVolumeOperations(dependencies, verifier).routes(),
                         new VerificationOperations(verifier).routes())
                 .flatMap(List::stream)
                 .toList();

@@ -46,8 +46,14 @@ final class PhrasebookTest {
     @Test
     void everyWordingOfAnAlarmHasAPhrase() throws IOException {
         List<String> parts = new ArrayList<>();
-        for (String module :
-                List.of("common/model", "common/backup", "gateway/core", "gateway/store", "gateway/features", "gateway/admin", "deploy/processes")) {
+        for (String module : List.of(
+                "common/model",
+                "common/backup",
+                "gateway/core",
+                "gateway/store",
+                "gateway/features",
+                "gateway/admin",
+                "deploy/processes")) {
             try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
                 for (Path file : files.filter(
                                 one -> WORDS_ALARMS.matcher(one.toString()).find())

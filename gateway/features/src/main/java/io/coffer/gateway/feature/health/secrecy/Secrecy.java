@@ -43,7 +43,7 @@ public final class Secrecy {
     /** The job looks this often for a changed set of disks and nodes, because a drive may fail soon after it was added. */
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final MetadataService metadata;
     private final DriveHistory history;
     private final NamedValue<HeldOrphans, RequestException> orphans;
@@ -74,7 +74,7 @@ public final class Secrecy {
     }
 
     /** @param reports asks a node for its drives; empty if it does not answer */
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             KeyStore keys,
             ClassCatalog classes,
@@ -84,10 +84,10 @@ public final class Secrecy {
             Serials serials,
             InstantSource clock) {}
 
-    public Secrecy(Parts parts) {
-        this.parts = parts;
-        this.metadata = parts.metadata();
-        this.history = new DriveHistory(metadata, parts.reports());
+    public Secrecy(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.metadata = dependencies.metadata();
+        this.history = new DriveHistory(metadata, dependencies.reports());
         this.orphans = new NamedValue<>(
                 metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
     }
@@ -108,7 +108,7 @@ public final class Secrecy {
         ClusterMap map = metadata.clusterMap();
         Set<Object> present = new HashSet<>(map.nodes().values());
         map.disks().values().forEach(disk -> present.add(List.of(disk.id(), disk.state())));
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         if (isIncomplete || !present.equals(recorded) || Math.abs(now - recordedMillis) >= INTERVAL.toMillis()) {
             isIncomplete = !record();
             recorded = present;
@@ -125,7 +125,10 @@ public final class Secrecy {
         Plaintext plaintext = plaintext(map);
         return plaintext != null
                 && history.record(
-                        map, plaintext, parts.serials().of(map), parts.clock().millis());
+                        map,
+                        plaintext,
+                        dependencies.serials().of(map),
+                        dependencies.clock().millis());
     }
 
     private @Nullable Plaintext plaintext(ClusterMap map) throws RequestException {
@@ -139,7 +142,7 @@ public final class Secrecy {
         }
         PlaintextTraces traces = PlaintextTraces.in(metadata).read().value();
         try {
-            return new Plaintext(parts.progress().ask(), traces);
+            return new Plaintext(dependencies.progress().ask(), traces);
         } catch (RequestException _) {
             return null;
         }
@@ -189,7 +192,7 @@ public final class Secrecy {
 
     /** @throws RequestException ServiceUnavailable if a bucket group does not answer */
     public ReencryptionStatus reencryption() throws RequestException {
-        ReencryptionProgress progress = parts.reencryption().ask();
+        ReencryptionProgress progress = dependencies.reencryption().ask();
         return new ReencryptionStatus(
                 progress, progress.renewalMillis() != 0 && progress.finishedMillis() == 0 && isPaused());
     }
@@ -209,7 +212,7 @@ public final class Secrecy {
     private SortedMap<String, Long> tiers(List<TierPlaintext> found) throws RequestException {
         SortedMap<String, Long> named = new TreeMap<>();
         for (TierPlaintext plaintext : found) {
-            parts.classes().recent().stream()
+            dependencies.classes().recent().stream()
                     .filter(defined -> defined.id().equals(plaintext.tier()))
                     .forEach(defined -> named.put(defined.name(), plaintext.bytes()));
         }
@@ -217,7 +220,7 @@ public final class Secrecy {
     }
 
     private EncryptionStatus.Key key() throws RequestException {
-        KeyStore keys = parts.keys();
+        KeyStore keys = dependencies.keys();
         if (!keys.hasGivenKey()) {
             return keys.hasRootKey() ? EncryptionStatus.Key.BUILT_IN : EncryptionStatus.Key.UNKNOWN;
         }
@@ -245,7 +248,7 @@ public final class Secrecy {
     /** @param name the id, path or serial number of a present or former disk, or the serial number of a system disk */
     public DriveVerdict verdict(String name) throws AmbiguousDriveException, RefusedException, RequestException {
         ClusterMap map = metadata.clusterMap();
-        Map<DiskId, String> serials = parts.serials().of(map);
+        Map<DiskId, String> serials = dependencies.serials().of(map);
         List<DriveUse> uses = history.all(map).stream()
                 .map(use -> DriveHistory.withSerial(use, serials))
                 .toList();

@@ -49,7 +49,7 @@ public final class BottleneckWatch {
 
     private static final int MAX_STORED = 20;
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final NamedValue<Map<Bottleneck, Long>, RequestException> stored;
 
     /** The causes that this gateway has found, with the times of their last checks. */
@@ -59,7 +59,7 @@ public final class BottleneckWatch {
     private boolean hasRows;
 
     /** @param disks the report of a node on its disks; empty if it does not answer */
-    public record Parts(
+    public record Dependencies(
             Load load,
             Processes processes,
             MetadataService metadata,
@@ -67,15 +67,19 @@ public final class BottleneckWatch {
             Function<NodeId, Optional<List<DiskStatus>>> disks,
             InstantSource clock) {}
 
-    public BottleneckWatch(Parts parts) {
-        this.parts = parts;
+    public BottleneckWatch(Dependencies dependencies) {
+        this.dependencies = dependencies;
         this.stored = new NamedValue<>(
-                parts.metadata(), ValueNames.BOTTLENECKS, Map.of(), BottleneckWatch::decode, BottleneckWatch::encode);
+                dependencies.metadata(),
+                ValueNames.BOTTLENECKS,
+                Map.of(),
+                BottleneckWatch::decode,
+                BottleneckWatch::encode);
     }
 
     public Job job() {
         return Job.every(JobKind.BOTTLENECKS, INTERVAL, this::step)
-                .watching(parts.load().activity)
+                .watching(dependencies.load().activity)
                 .awakeWhile(() -> hasRows)
                 .abandonedAfter(Duration.ZERO);
     }
@@ -90,7 +94,7 @@ public final class BottleneckWatch {
      * stop with the slow requests, and a cause counts only if two in a row find it.
      */
     public void step() {
-        Load load = parts.load();
+        Load load = dependencies.load();
         hasRows = load.forgetIdle();
         boolean goesOn = load.slow.pollNew();
         Optional<SlowRequests.Minute> minute = load.slow.ifLasting(load.nowNanos());
@@ -104,11 +108,15 @@ public final class BottleneckWatch {
     }
 
     private Diagnosis examine(SlowRequests.Minute minute) {
-        Load load = parts.load();
-        ClusterMap map = parts.map().get();
-        List<Peers.Peer> nodes = parts.processes().all();
+        Load load = dependencies.load();
+        ClusterMap map = dependencies.map().get();
+        List<Peers.Peer> nodes = dependencies.processes().all();
         Map<NodeId, ProcessorUse> processors = new HashMap<>();
-        parts.processes().measureProcessors(nodes).given().forEach((node, use) -> processors.put(node.id(), use));
+        dependencies
+                .processes()
+                .measureProcessors(nodes)
+                .given()
+                .forEach((node, use) -> processors.put(node.id(), use));
 
         long now = load.nowNanos();
         return new Diagnosis(
@@ -132,7 +140,8 @@ public final class BottleneckWatch {
                     .filter(disk -> map.answers(new Member.Location(disk.node(), disk.id())))
                     .map(Disk::node)
                     .distinct()
-                    .forEach(node -> threads.execute(() -> parts.disks()
+                    .forEach(node -> threads.execute(() -> dependencies
+                            .disks()
                             .apply(node)
                             .orElse(List.of())
                             .forEach(disk -> micros.put(disk.disk(), disk.accessMicros()))));
@@ -141,9 +150,9 @@ public final class BottleneckWatch {
     }
 
     private void share(Bottleneck found) {
-        own = recent(own, Map.of(found, parts.clock().millis()));
+        own = recent(own, Map.of(found, dependencies.clock().millis()));
         try {
-            if (parts.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
+            if (dependencies.metadata().hasReached(KnownVersions.RELEASE_0_6)) {
                 stored.update(before -> recent(before, own));
             }
         } catch (RefusedException | RequestException e) {
@@ -152,7 +161,7 @@ public final class BottleneckWatch {
     }
 
     private Map<Bottleneck, Long> recent(Map<Bottleneck, Long> some, Map<Bottleneck, Long> others) {
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         Map<Bottleneck, Long> newest = new LinkedHashMap<>();
         Stream.concat(some.entrySet().stream(), others.entrySet().stream())
                 .filter(one -> Math.abs(now - one.getValue()) < KEPT_MILLIS)

@@ -14,9 +14,9 @@ import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.feature.replication.link.OwnSite;
 import io.coffer.gateway.feature.replication.link.ReplicaChecks;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
-import io.coffer.gateway.feature.replication.transfer.Lanes;
 import io.coffer.gateway.feature.replication.transfer.Pace;
 import io.coffer.gateway.feature.replication.transfer.SetAside;
+import io.coffer.gateway.feature.replication.transfer.TransferSlots;
 import io.coffer.gateway.feature.replication.transfer.Transfers;
 import io.coffer.gateway.store.change.Turn;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -44,7 +44,7 @@ final class AdoptionTurn {
     private final Turn turn;
 
     private final Adoption adoption;
-    private final Lanes lanes;
+    private final TransferSlots slots;
 
     /** It is read again between pages, because a pass may outlast many splits. */
     private Bucket bucket;
@@ -53,12 +53,12 @@ final class AdoptionTurn {
     private AdoptionProgress.Pass pass;
     private long renewedNanos = System.nanoTime();
 
-    AdoptionTurn(OwnSite site, Turn turn, Bucket bucket, Adoption adoption, Lanes lanes) {
+    AdoptionTurn(OwnSite site, Turn turn, Bucket bucket, Adoption adoption, TransferSlots slots) {
         this.site = site;
         this.turn = turn;
         this.bucket = bucket;
         this.adoption = adoption;
-        this.lanes = lanes;
+        this.slots = slots;
         pass = new AdoptionProgress.Pass(
                 adoption.askedMillis(),
                 adoption.stage() != Adoption.Stage.ADOPTING,
@@ -77,7 +77,7 @@ final class AdoptionTurn {
         }
         progress = AdoptionProgress.decode(turn.progress());
         pass = Objects.requireNonNullElse(progress.current(), pass);
-        try (Transfers transfers = new Transfers(lanes)) {
+        try (Transfers transfers = new Transfers(slots)) {
             boolean more = true;
             while (more) {
                 requireRights();

@@ -339,7 +339,7 @@ public final class Adoptions implements ChangeDispatcher.Consumers {
         }
         if (!turn.group().equals(leadingGroup(bucket))) {
             idle(turn, adoption);
-        } else if (new AdoptionTurn(site, turn, bucket, adoption, replications.lanes(adoption.remote())).run()) {
+        } else if (new AdoptionTurn(site, turn, bucket, adoption, replications.slots(adoption.remote())).run()) {
             logs.inEachPartition(bucket, partition -> {
                 forgetSeen(turn, partition.group());
                 return Reply.DONE;

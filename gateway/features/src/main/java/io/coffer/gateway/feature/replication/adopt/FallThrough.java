@@ -11,8 +11,8 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.link.OwnSite;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
-import io.coffer.gateway.feature.replication.transfer.Lanes;
 import io.coffer.gateway.feature.replication.transfer.Pace;
+import io.coffer.gateway.feature.replication.transfer.TransferSlots;
 import io.coffer.gateway.feature.replication.transfer.Transfers;
 import io.coffer.gateway.store.object.BucketLister;
 import io.coffer.gateway.store.object.OldStores;
@@ -38,8 +38,8 @@ public final class FallThrough implements OldStores {
     private final OwnSite site;
     private final Adoptions adoptions;
 
-    /** Clients wait for these transfers, so they have their own lanes and no limit. */
-    private final Lanes lanes = new Lanes(() -> null, new LongAdder());
+    /** Clients wait for these transfers, so they have their own slots and no limit. */
+    private final TransferSlots slots = new TransferSlots(() -> null, new LongAdder());
 
     private final Map<BucketId, Long> restingUntilNanos = new ConcurrentHashMap<>();
 
@@ -168,7 +168,7 @@ public final class FallThrough implements OldStores {
             step.take(items.iterator().next());
             return true;
         }
-        try (Transfers transfers = new Transfers(lanes)) {
+        try (Transfers transfers = new Transfers(slots)) {
             for (T item : items) {
                 transfers.start(key.apply(item), 0, _ -> {
                     step.take(item);

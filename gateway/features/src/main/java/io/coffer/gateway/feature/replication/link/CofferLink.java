@@ -19,10 +19,10 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ContentHeaders;
 import io.coffer.gateway.core.header.StorageClasses;
 import io.coffer.gateway.feature.replication.transfer.Attempts;
-import io.coffer.gateway.feature.replication.transfer.Lanes;
 import io.coffer.gateway.feature.replication.transfer.Pace;
 import io.coffer.gateway.feature.replication.transfer.Piece;
 import io.coffer.gateway.feature.replication.transfer.Reopened;
+import io.coffer.gateway.feature.replication.transfer.TransferSlots;
 import io.coffer.gateway.store.object.SealedRun;
 import io.coffer.gateway.store.object.StoredVersions;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -77,7 +77,7 @@ public final class CofferLink implements Link {
         if (bucket.settings().partition().lock().enabled() && !there.getLocks()) {
             throw new RemoteException("the destination bucket must have Object Lock enabled, as the source has");
         }
-        return new Facts(there.getLane());
+        return new Facts(there.getIdClass());
     }
 
     /** The {@link OwnSite#identityOf identity} of a bucket of a Coffer; empty for that of any other store. */
@@ -189,7 +189,7 @@ public final class CofferLink implements Link {
         boolean isNew = version.provenance().source() != Provenance.Source.COFFER
                 && destination.receipt(version) == null
                 && version.provenance().revision() == 0;
-        boolean asksFirst = version.deleteMarker() || version.size() > Lanes.SMALL_BYTES || !isNew;
+        boolean asksFirst = version.deleteMarker() || version.size() > TransferSlots.SMALL_BYTES || !isNew;
         if (!asksFirst || !call(head, 0, InputStream::nullInputStream, pace).getPresent()) {
             sendRange(version, head.toBuilder().setStep(ReplicaRequest.Step.WHOLE), 0, version.size(), pace);
         }

@@ -28,8 +28,8 @@ public interface Link {
     /** Compares the versions behind a position with those at the destination. */
     void compare(Comparison comparison) throws IOException, RequestException;
 
-    /** @param lane that of the destination bucket; 0 for none */
-    record Facts(int lane) {}
+    /** @param idClass that of the destination bucket; 0 for none */
+    record Facts(int idClass) {}
 
     /** Throws if the bucket's owner may not use the destination. */
     static Link to(OwnSite site, Bucket bucket, ReplicationDestination destination)

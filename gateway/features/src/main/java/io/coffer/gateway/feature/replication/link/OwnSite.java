@@ -66,7 +66,7 @@ public record OwnSite(
                 before -> before.stream()
                         .map(one -> one.consumer().equals(ReplicationDestination.CONSUMER_PREFIX + to)
                                 ? change.apply(ReplicationDestination.decode(one.definition()))
-                                        .subscription(one.lane())
+                                        .subscription(one.idClass())
                                 : one)
                         .toList());
     }

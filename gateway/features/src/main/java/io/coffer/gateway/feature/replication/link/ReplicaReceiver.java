@@ -261,7 +261,7 @@ public record ReplicaReceiver(OwnSite site, boolean ofPair) {
                 .setIdentity(site.identityOf(bucket))
                 .setVersioned(bucket.versioning() == Versioning.ENABLED)
                 .setLocks(bucket.settings().partition().lock().enabled())
-                .setLane(site.subscriptions().of(bucket).lane());
+                .setIdClass(site.subscriptions().of(bucket).idClass());
         if (sender != null && !question.getTrialKey().isEmpty()) {
             answer.setTried(true);
             for (String action : question.getTrialActionsList().stream()

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Buckets with the settings that do not belong to a site. The id has the owner in it, so a bucket of another owner is another item. */
-record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
+record BucketItems(Pairs.Dependencies dependencies, NamedFields values) implements ItemKind {
     static final String KIND = "bucket";
 
     static final String POLICY = "policy";
@@ -74,7 +74,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     }
 
     List<Bucket> all() throws RequestException {
-        List<Bucket> all = Pages.all(parts.buckets().pages(null));
+        List<Bucket> all = Pages.all(dependencies.buckets().pages(null));
         all.removeIf(bucket -> bucket.state() == Bucket.State.CREATING);
         return all;
     }
@@ -95,7 +95,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     /** A bucket that is being deleted still exists, because its deletion may be refused. */
     @Nullable
     Bucket find(String id) throws RefusedException, RequestException {
-        Bucket bucket = parts.buckets().find(nameIn(id)).orElse(null);
+        Bucket bucket = dependencies.buckets().find(nameIn(id)).orElse(null);
         return bucket != null
                         && bucket.state() != Bucket.State.CREATING
                         && idOf(bucket).equals(id)
@@ -136,7 +136,8 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         if (bucket.window().lengthMillis() == 0) {
             return "";
         }
-        WindowsReply.BucketWindow now = parts.metadata()
+        WindowsReply.BucketWindow now = dependencies
+                .metadata()
                 .query(new WindowQuery.GetWindow(bucket.id()))
                 .windows()
                 .getFirst();
@@ -149,11 +150,12 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     private String setWindow(Bucket bucket, long millis) throws RefusedException, RequestException {
         if (millis
                 > Math.max(
-                        parts.locks().settings().longestWindow().toMillis(),
+                        dependencies.locks().settings().longestWindow().toMillis(),
                         bucket.window().lengthMillis())) {
             return "its recovery window is too long; raise locks.longest-window at the receiving site, or shorten the window";
         }
-        new RecoveryWindows(parts.metadata(), parts.buckets()).change(new WindowCommand.SetWindow(bucket.id(), millis));
+        new RecoveryWindows(dependencies.metadata(), dependencies.buckets())
+                .change(new WindowCommand.SetWindow(bucket.id(), millis));
         return "";
     }
 
@@ -166,14 +168,16 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     }
 
     private @Nullable ByteBuffer document(Bucket bucket, DocumentKind kind) throws RefusedException, RequestException {
-        BucketDocumentReply stored =
-                bucket.settings().revisionOf(kind) == 0 ? null : parts.buckets().stored(bucket, kind);
+        BucketDocumentReply stored = bucket.settings().revisionOf(kind) == 0
+                ? null
+                : dependencies.buckets().stored(bucket, kind);
         return stored == null ? null : stored.content();
     }
 
     private ItemFields addLinks(ItemFields fields, Bucket bucket, @Nullable ByteBuffer stored) throws RequestException {
-        LinkBook book =
-                stored == null ? LinkBook.EMPTY : LinkBook.open(parts.sealer().sealer(), bucket.id(), stored);
+        LinkBook book = stored == null
+                ? LinkBook.EMPTY
+                : LinkBook.open(dependencies.sealer().sealer(), bucket.id(), stored);
         book.keys().forEach((id, key) -> fields.put(SIGNING_KEY + id, ItemFields.json(key)));
         book.links().forEach((id, link) -> fields.put(LINK + id, ItemFields.json(link)));
         return fields;
@@ -191,7 +195,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         } else {
             for (Map.Entry<String, BucketSetting> setting : settings(wanted).entrySet()) {
                 if (change.touches(setting.getKey())) {
-                    parts.buckets().set(bucket, setting.getValue());
+                    dependencies.buckets().set(bucket, setting.getValue());
                 }
             }
         }
@@ -201,7 +205,8 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         for (Map.Entry<String, DocumentKind> kind : DOCUMENTS.entrySet()) {
             String document = wanted.find(kind.getKey());
             if (change.touches(kind.getKey())) {
-                parts.buckets()
+                dependencies
+                        .buckets()
                         .change(bucket, kind.getValue(), _ -> document == null ? null : ItemFields.document(document));
             }
         }
@@ -259,15 +264,16 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     }
 
     private Bucket create(String id, ItemFields wanted) throws PairException, RequestException {
-        parts.locks().require(null, lock(wanted));
+        dependencies.locks().require(null, lock(wanted));
         BucketSettings settings = BucketSettings.of(Versioning.ENABLED).with(new BucketSetting.Locks(lock(wanted)));
         for (BucketSetting setting : settings(wanted).values()) {
             settings = settings.with(setting);
         }
         AccountId owner = new AccountId(id.substring(0, Math.max(0, id.indexOf(':'))));
         try {
-            parts.metadata().query(new AccountQuery.GetAccount(owner));
-            return parts.buckets()
+            dependencies.metadata().query(new AccountQuery.GetAccount(owner));
+            return dependencies
+                    .buckets()
                     .create(nameIn(id), wanted.has("any-case"), owner, wanted.get("region"), "", settings);
         } catch (RefusedException e) {
             throw PairException.of(e);
@@ -289,13 +295,13 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         if (changed.isEmpty()) {
             return;
         }
-        parts.buckets().change(bucket, DocumentKind.DELIVERY, stored -> {
+        dependencies.buckets().change(bucket, DocumentKind.DELIVERY, stored -> {
             ItemFields links = addLinks(new ItemFields(), bucket, stored);
             changed.forEach(field -> links.set(field, change.wanted().find(field)));
             return links.names().isEmpty()
                     ? null
                     : new LinkBook(parsed(links, SIGNING_KEY, SigningKey.class), parsed(links, LINK, ListedLink.class))
-                            .seal(parts.sealer().sealer(), bucket.id());
+                            .seal(dependencies.sealer().sealer(), bucket.id());
         });
     }
 
@@ -314,8 +320,8 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
         }
         if (!lock.equals(had)) {
             keepVersions(bucket, false);
-            parts.locks().require(bucket, lock);
-            parts.buckets().set(bucket, new BucketSetting.Locks(lock));
+            dependencies.locks().require(bucket, lock);
+            dependencies.buckets().set(bucket, new BucketSetting.Locks(lock));
         }
     }
 
@@ -343,7 +349,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
      */
     void keepVersions(Bucket bucket, boolean always) throws RequestException {
         if (always || bucket.versioning() != Versioning.ENABLED) {
-            parts.buckets().set(bucket, new BucketSetting.Versions(Versioning.ENABLED));
+            dependencies.buckets().set(bucket, new BucketSetting.Versions(Versioning.ENABLED));
         }
     }
 
@@ -354,14 +360,15 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
             return;
         }
         // The name is free for other accounts at the other site.
-        parts.objects().stop(bucket);
+        dependencies.objects().stop(bucket);
         String kept = "it was deleted, but still has versions; delete it at both sites, or create it again";
         // A deletion that is refused closes the bucket for a moment.
-        if (parts.buckets().usage(bucket).stream().anyMatch(usage -> usage.versions() + usage.deleteMarkers() > 0)) {
+        if (dependencies.buckets().usage(bucket).stream()
+                .anyMatch(usage -> usage.versions() + usage.deleteMarkers() > 0)) {
             throw new PairException(kept);
         }
         try {
-            parts.buckets().delete(bucket);
+            dependencies.buckets().delete(bucket);
         } catch (RequestException e) {
             if (e.error() == RequestError.BUCKET_NOT_EMPTY) {
                 throw new PairException(kept);
@@ -374,7 +381,7 @@ record BucketItems(Pairs.Parts parts, NamedFields values) implements ItemKind {
     public Optional<String> clash(String id, ItemFields theirs, boolean merges)
             throws RefusedException, RequestException {
         BucketName name = nameIn(id);
-        boolean clashes = parts.buckets().list(null, name.name(), "", "", PAGE).buckets().stream()
+        boolean clashes = dependencies.buckets().list(null, name.name(), "", "", PAGE).buckets().stream()
                 .filter(ours -> ours.name().equalsIgnoreCase(name.name()))
                 .filter(ours -> ours.tenant().equals(name.tenant())
                         || ours.tenant().isEmpty()

@@ -8,7 +8,7 @@ import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.gateway.access.factor.Device;
 import io.coffer.gateway.access.factor.Devices;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ record DeviceItems(MetadataService metadata, Devices devices) implements ItemKin
     private static final String STEP = "step/";
     private static final String RECOVERY = "recovery/";
 
-    record Enrolled(String serial, Seed seed, long enabledMillis) {}
+    record Enrolled(String serial, TotpSecret seed, long enabledMillis) {}
 
     record LastStep(long step, long drift) {}
 

@@ -30,23 +30,24 @@ final class Items {
         T on(ItemKind kind, String id) throws PairException, RefusedException, RequestException;
     }
 
-    Items(Pairs.Parts parts) {
+    Items(Pairs.Dependencies dependencies) {
         StoredSecrets secrets =
-                new StoredSecrets(parts.metadata(), parts.sealer().sealer());
-        NamedFields values = new NamedFields(parts.metadata(), secrets);
-        buckets = new BucketItems(parts, values);
-        rules = new RuleItems(parts.metadata(), parts.safeguards());
+                new StoredSecrets(dependencies.metadata(), dependencies.sealer().sealer());
+        NamedFields values = new NamedFields(dependencies.metadata(), secrets);
+        buckets = new BucketItems(dependencies, values);
+        rules = new RuleItems(dependencies.metadata(), dependencies.safeguards());
         List<ItemKind> all = new ArrayList<>(List.of(
                 rules,
                 new ProfileItems(values),
-                new TenantItems(parts.metadata(), values),
-                new AccountItems(parts.metadata(), values)));
+                new TenantItems(dependencies.metadata(), values),
+                new AccountItems(dependencies.metadata(), values)));
         Stream.of(EntityKind.POLICY, EntityKind.PROVIDER, EntityKind.GROUP, EntityKind.ROLE, EntityKind.USER)
-                .forEach(kind -> all.add(new EntityItems(kind, parts.metadata(), secrets, parts.clock())));
+                .forEach(
+                        kind -> all.add(new EntityItems(kind, dependencies.metadata(), secrets, dependencies.clock())));
         all.addAll(List.of(
-                new DeviceItems(parts.metadata(), parts.devices()),
-                new KeyItems(parts.metadata(), parts.sealer()),
-                new MasterKeyItems(parts.masterKeys()),
+                new DeviceItems(dependencies.metadata(), dependencies.devices()),
+                new KeyItems(dependencies.metadata(), dependencies.sealer()),
+                new MasterKeyItems(dependencies.masterKeys()),
                 buckets));
         all.forEach(kind -> kinds.put(kind.name(), kind));
         order = List.copyOf(kinds.keySet());

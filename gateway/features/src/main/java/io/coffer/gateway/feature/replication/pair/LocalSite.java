@@ -9,7 +9,7 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.replica.RemoteBucket;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.feature.replication.pair.Pairs.Parts;
+import io.coffer.gateway.feature.replication.pair.Pairs.Dependencies;
 import io.coffer.gateway.feature.replication.pair.Pairs.Unsent;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.remote.RemoteException;
@@ -28,17 +28,17 @@ final class LocalSite {
 
     final NamedValue<Optional<Pairing>, RequestException> stored;
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Items items;
 
-    LocalSite(Parts parts, Items items) {
-        this.stored = Pairing.stored(parts.metadata());
-        this.parts = parts;
+    LocalSite(Dependencies dependencies, Items items) {
+        this.stored = Pairing.stored(dependencies.metadata());
+        this.dependencies = dependencies;
         this.items = items;
     }
 
     PairSender sender(Pairing pairing, PairCalls.Line line) throws PairException, RefusedException, RequestException {
-        return new PairSender(parts, items, merger(pairing), unlessRestored(pairing, line), pairing, self());
+        return new PairSender(dependencies, items, merger(pairing), unlessRestored(pairing, line), pairing, self());
     }
 
     /** A restored cluster may be a trial beside the original, so it sends no changes until an operator renews the pairing. Neither does one whose secrets were renewed, because an intruder could read them. */
@@ -47,8 +47,9 @@ final class LocalSite {
             return held(
                     "this site was restored from a backup; if it replaces the original, repeat 'coffer admin pair start'");
         }
-        boolean endedByRenewal = parts.sealer().sealer().key().versions().size() > 1
-                && parts.metadata()
+        boolean endedByRenewal = dependencies.sealer().sealer().key().versions().size() > 1
+                && dependencies
+                        .metadata()
                         .read(new IdentityQuery.GetKey(pairing.accessKey()))
                         .keys()
                         .isEmpty();
@@ -73,7 +74,7 @@ final class LocalSite {
             @Override
             public <A> A call(String name, PairCalls.Question question, Class<A> answer)
                     throws RemoteException, RequestException {
-                return PairCalls.over(parts.remotes().client(REMOTE), parts.secrets())
+                return PairCalls.over(dependencies.remotes().client(REMOTE), dependencies.secrets())
                         .call(name, question, answer);
             }
         };
@@ -81,11 +82,12 @@ final class LocalSite {
 
     Merger merger(Pairing pairing) throws PairException {
         try {
-            byte[] salt = parts.sealer()
+            byte[] salt = dependencies
+                    .sealer()
                     .sealer()
                     .open(ValueNames.PAIR, ByteBuffer.wrap(Base64.getDecoder().decode(pairing.sealedSalt())));
-            Ledger ledger = new Ledger(parts.metadata(), pairing.id(), salt, parts.clock());
-            return new Merger(items, ledger, new PairedPrincipals(parts, items, ledger), pairing.preferred());
+            Ledger ledger = new Ledger(dependencies.metadata(), pairing.id(), salt, dependencies.clock());
+            return new Merger(items, ledger, new PairedPrincipals(dependencies, items, ledger), pairing.preferred());
         } catch (GeneralSecurityException e) {
             throw new PairException("the pairing was sealed with another cluster key; stop it, and start it again");
         }
@@ -96,10 +98,12 @@ final class LocalSite {
     }
 
     PairMember self() throws RefusedException, RequestException {
-        Account root = root(parts.metadata());
+        Account root = root(dependencies.metadata());
         return new PairMember(
-                String.valueOf(
-                        parts.metadata().query(new ClusterQuery.GetClusterId()).cluster()),
+                String.valueOf(dependencies
+                        .metadata()
+                        .query(new ClusterQuery.GetClusterId())
+                        .cluster()),
                 root.id().value(),
                 root.canonicalId());
     }
@@ -119,16 +123,17 @@ final class LocalSite {
     }
 
     Unsent unsent(Pairing pairing) throws RefusedException, RequestException {
-        return new Unsent(progress(pairing), parts.objects().backlog());
+        return new Unsent(progress(pairing), dependencies.objects().backlog());
     }
 
     /** The stored progress, with the changes that its sender has not seen yet. */
     private PairProgress progress(Pairing pairing) throws RefusedException, RequestException {
-        PairProgress known = PairProgress.stored(parts.metadata()).read().value();
+        PairProgress known = PairProgress.stored(dependencies.metadata()).read().value();
         if (!known.pairing().equals(pairing.id())) {
             return new PairProgress(pairing.id(), 0, items.names().size(), 0, pairing.sinceMillis(), "", List.of());
         }
-        IdentityChangesReply changes = parts.metadata().query(new IdentityQuery.GetIdentityChanges(known.revision()));
+        IdentityChangesReply changes =
+                dependencies.metadata().query(new IdentityQuery.GetIdentityChanges(known.revision()));
         int unseen = changes.complete()
                 ? Set.copyOf(changes.subjects()).size()
                 : items.names().size();

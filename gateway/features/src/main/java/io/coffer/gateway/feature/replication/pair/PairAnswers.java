@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class PairAnswers {
     private final LocalSite site;
     private final PairSetup setup;
-    private final Pairs.Parts parts;
+    private final Pairs.Dependencies dependencies;
     private final Items items;
 
     /** @param changed the items that the call has changed; null if it is not audited */
@@ -42,10 +42,10 @@ public final class PairAnswers {
         }
     }
 
-    PairAnswers(LocalSite site, PairSetup setup, Pairs.Parts parts, Items items) {
+    PairAnswers(LocalSite site, PairSetup setup, Pairs.Dependencies dependencies, Items items) {
         this.site = site;
         this.setup = setup;
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.items = items;
     }
 
@@ -118,11 +118,11 @@ public final class PairAnswers {
                                         theirs,
                                         Objects.requireNonNullElse(question.holders(), Map.of()),
                                         Boolean.TRUE.equals(question.policiesWait()),
-                                        new PairGuard(parts, items, self, question)));
+                                        new PairGuard(dependencies, items, self, question)));
             case PairCalls.COMPARE -> differences(theirs);
             case PairCalls.NAMES -> new PairCalls.Texts(items.names());
             case PairCalls.LEAVE -> {
-                new PairGuard(parts, items, self, question).admitLeaving();
+                new PairGuard(dependencies, items, self, question).admitLeaving();
                 setup.leave();
                 yield new PairCalls.Texts(List.of());
             }
@@ -132,7 +132,7 @@ public final class PairAnswers {
 
     private PairCalls.Texts clashes(List<Item> theirs, boolean merges) throws PairException, RequestException {
         List<String> clashes = new ArrayList<>();
-        RemovedRights removed = new RemovedRights(parts.metadata());
+        RemovedRights removed = new RemovedRights(dependencies.metadata());
         for (Item item : theirs) {
             clashes.addAll(RemovedRights.clashes(removed.describe(item.name(), items.read(item.name())), item));
             ItemFields fields = item.fields();

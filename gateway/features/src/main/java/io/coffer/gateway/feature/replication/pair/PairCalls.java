@@ -107,14 +107,15 @@ final class PairCalls {
     private PairCalls() {}
 
     /** Exchanges the one-time code for a session at the other site, with which the new line signs. */
-    static Line inSession(Line line, PairMember self, Pairs.Terms terms, Pairs.Parts parts)
+    static Line inSession(Line line, PairMember self, Pairs.Terms terms, Pairs.Dependencies dependencies)
             throws RemoteException, RequestException {
         PairAnswers.SessionKey key = line.call(
                 SESSION,
                 new Question(self, "", List.of(), false, null, null, terms.code(), null, null),
                 PairAnswers.SessionKey.class);
         Remote admin = terms.admin();
-        Remote signed = parts.remotes()
+        Remote signed = dependencies
+                .remotes()
                 .sealed(
                         new Remote(
                                 admin.name(),
@@ -131,8 +132,8 @@ final class PairCalls {
             @Override
             public <A> A call(String name, Question question, Class<A> answer)
                     throws RemoteException, RequestException {
-                try (RemoteClient client = parts.remotes().open(signed)) {
-                    return over(client, parts.secrets(), key.token()).call(name, question, answer);
+                try (RemoteClient client = dependencies.remotes().open(signed)) {
+                    return over(client, dependencies.secrets(), key.token()).call(name, question, answer);
                 }
             }
         };

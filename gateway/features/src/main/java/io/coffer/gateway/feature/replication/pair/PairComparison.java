@@ -4,7 +4,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.replication.pair.Pairs.Comparison;
-import io.coffer.gateway.feature.replication.pair.Pairs.Parts;
+import io.coffer.gateway.feature.replication.pair.Pairs.Dependencies;
 import io.coffer.gateway.store.remote.RemoteException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the items of this site with those of the other one, before a pairing or during it. Thread-safe. */
-record PairComparison(Parts parts, Items items, LocalSite site) {
+record PairComparison(Dependencies dependencies, Items items, LocalSite site) {
     private static final int COMPARED_AT_ONCE = 200;
     private static final int MAX_LISTED = 1000;
     private static final int MAX_LISTED_CLASHES = 100;
@@ -26,7 +26,7 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
     void requireNoClashes(PairCalls.Line line, PairMember self, boolean merges)
             throws PairException, RefusedException, RemoteException, RequestException {
         List<String> clashes = new ArrayList<>();
-        RemovedRights removed = new RemovedRights(parts.metadata());
+        RemovedRights removed = new RemovedRights(dependencies.metadata());
         Set<String> names = new LinkedHashSet<>(items.names());
         names.addAll(removed.names());
         forAll(
@@ -81,7 +81,7 @@ record PairComparison(Parts parts, Items items, LocalSite site) {
             }
         });
         for (Bucket bucket : items.buckets.all()) {
-            if (!parts.objects().flows(bucket)) {
+            if (!dependencies.objects().flows(bucket)) {
                 differences.add(
                         new PairProgress.Problem("the objects of " + bucket.qualifiedName(), "are not replicated"));
             }

@@ -24,7 +24,7 @@ final class PairGuard {
     /** The sender recognises the refusals of this class by their beginning. */
     static final String REFUSED = "the safeguards of the receiving site refuse it: ";
 
-    private final Pairs.Parts parts;
+    private final Pairs.Dependencies dependencies;
     private final OperatorItems operators;
     private final SafeguardRule rule;
     private final SafeguardRule vouched;
@@ -32,12 +32,12 @@ final class PairGuard {
     private final Map<String, Item> theirOperators = new HashMap<>();
     private @Nullable Set<String> ourOperators;
 
-    PairGuard(Pairs.Parts parts, Items items, PairMember self, PairCalls.Question question)
+    PairGuard(Pairs.Dependencies dependencies, Items items, PairMember self, PairCalls.Question question)
             throws PairException, RequestException {
-        this.parts = parts;
+        this.dependencies = dependencies;
         pairing = question.pairing();
-        operators = new OperatorItems(parts.metadata(), items, new AccountId(self.root()));
-        rule = parts.safeguards().rule();
+        operators = new OperatorItems(dependencies.metadata(), items, new AccountId(self.root()));
+        rule = dependencies.safeguards().rule();
         PairCalls.Claim claim = question.claim();
         if (claim == null) {
             throw new PairException(PairCalls.OUTDATED.formatted(question.from().cluster()));
@@ -90,7 +90,7 @@ final class PairGuard {
                 }
                 if (before != null
                         && !DeviceItems.isOfUser(id)
-                        && BucketService.hasMfaDelete(parts.metadata(), new AccountId(id))) {
+                        && BucketService.hasMfaDelete(dependencies.metadata(), new AccountId(id))) {
                     throw new PairException(
                             "the account has MFA delete at the receiving site, so its root's device can be changed only there");
                 }
@@ -189,11 +189,16 @@ final class PairGuard {
     /** @param change is the same for a repeated offer, which raises no second alarm */
     private void alarm(Act act, String subject, String change) throws RequestException {
         String call = "pair-" + UUID.nameUUIDFromBytes((pairing + change).getBytes(StandardCharsets.UTF_8));
-        Weakenings weakenings = parts.safeguards().weakenings();
+        Weakenings weakenings = dependencies.safeguards().weakenings();
         if (rule.alarms()
                 && weakenings.all().stream().noneMatch(known -> known.call().equals(call))) {
             weakenings.add(new Weakenings.Weakening(
-                    call, act, subject, AccessKey.PAIR_KEY, "", parts.clock().millis()));
+                    call,
+                    act,
+                    subject,
+                    AccessKey.PAIR_KEY,
+                    "",
+                    dependencies.clock().millis()));
         }
     }
 

@@ -33,7 +33,7 @@ final class PairSender {
     private static final int MAX_LISTED = 100;
     private static final int MAX_LISTED_CHARACTERS = 300;
 
-    private final Pairs.Parts parts;
+    private final Pairs.Dependencies dependencies;
     private final Items items;
     private final Merger merger;
     private final PairCalls.Line line;
@@ -57,16 +57,23 @@ final class PairSender {
     private volatile PairProgress progress;
     private volatile String stopped = "";
 
-    PairSender(Pairs.Parts parts, Items items, Merger merger, PairCalls.Line line, Pairing pairing, PairMember self)
+    PairSender(
+            Pairs.Dependencies dependencies,
+            Items items,
+            Merger merger,
+            PairCalls.Line line,
+            Pairing pairing,
+            PairMember self)
             throws RequestException {
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.items = items;
         this.merger = merger;
         this.line = line;
         this.pairing = pairing;
         this.self = self;
         vouching = new Vouching(items.rules);
-        PairProgress stored = PairProgress.stored(parts.metadata()).read().value();
+        PairProgress stored =
+                PairProgress.stored(dependencies.metadata()).read().value();
         progress = stored.pairing().equals(pairing.id()) ? stored : PairProgress.NONE;
     }
 
@@ -107,7 +114,7 @@ final class PairSender {
 
     private void vouch() throws RefusedException, RequestException {
         if (vouching.isDue()) {
-            SafeguardRule rule = parts.safeguards().rule();
+            SafeguardRule rule = dependencies.safeguards().rule();
             follow();
             if (vouching.raiseTo(rule)) {
                 fresh.add(RuleItems.NAME);
@@ -117,11 +124,11 @@ final class PairSender {
     }
 
     private boolean isOlder(long millis, Duration age) {
-        return Math.abs(parts.clock().millis() - millis) >= age.toMillis();
+        return Math.abs(dependencies.clock().millis() - millis) >= age.toMillis();
     }
 
     private void follow() throws RefusedException, RequestException {
-        IdentityChangesReply changes = parts.metadata().query(new IdentityQuery.GetIdentityChanges(revision));
+        IdentityChangesReply changes = dependencies.metadata().query(new IdentityQuery.GetIdentityChanges(revision));
         if (!changes.complete()) {
             List<String> all = merger.names();
             backlog.addAll(all);
@@ -144,7 +151,7 @@ final class PairSender {
             backlog.addAll(merger.names());
         }
         peerEpoch = epoch;
-        greetedMillis = parts.clock().millis();
+        greetedMillis = dependencies.clock().millis();
         reachable = true;
         error = "";
     }
@@ -152,7 +159,7 @@ final class PairSender {
     private void send() throws PairException, RefusedException, RemoteException, RequestException {
         if (backlog.isEmpty() && isOlder(retriedMillis, advanced ? RETRY_AFTER_CHANGE : GREET_EVERY)) {
             backlog.addAll(refused.keySet());
-            retriedMillis = parts.clock().millis();
+            retriedMillis = dependencies.clock().millis();
             advanced = false;
         }
         List<String> names = Stream.concat(fresh.stream(), backlog.stream())
@@ -239,7 +246,9 @@ final class PairSender {
                     items.buckets.keepVersions(bucket, false);
                     // The other site may have a new bucket by the time that this one is brought back.
                     long undeleted = bucket.window().undeletedMillis();
-                    parts.objects().start(bucket, pairing.id() + '-' + epoch + (undeleted == 0 ? "" : "-" + undeleted));
+                    dependencies
+                            .objects()
+                            .start(bucket, pairing.id() + '-' + epoch + (undeleted == 0 ? "" : "-" + undeleted));
                 }
                 return id;
             });
@@ -264,7 +273,7 @@ final class PairSender {
                         + fresh.stream()
                                 .filter(name -> !refused.containsKey(name) && !backlog.contains(name))
                                 .count());
-        long since = progress.behindSinceMillis() == 0 ? parts.clock().millis() : progress.behindSinceMillis();
+        long since = progress.behindSinceMillis() == 0 ? dependencies.clock().millis() : progress.behindSinceMillis();
         PairProgress now = new PairProgress(
                 pairing.id(),
                 revision,
@@ -277,7 +286,7 @@ final class PairSender {
                         .map(problem -> new PairProgress.Problem(cut(problem.item()), cut(problem.reason())))
                         .toList());
         if (!now.equals(progress)) {
-            PairProgress.stored(parts.metadata()).update(_ -> now);
+            PairProgress.stored(dependencies.metadata()).update(_ -> now);
             progress = now;
         }
     }

@@ -13,7 +13,7 @@ import io.coffer.gateway.access.safeguard.ActCheck;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Regions;
-import io.coffer.gateway.feature.replication.pair.Pairs.Parts;
+import io.coffer.gateway.feature.replication.pair.Pairs.Dependencies;
 import io.coffer.gateway.feature.replication.pair.Pairs.Terms;
 import io.coffer.gateway.store.remote.Remote;
 import io.coffer.gateway.store.remote.RemoteClient;
@@ -29,7 +29,7 @@ import java.util.Optional;
  *
  * @param wakes is raised when a pairing is stored
  */
-record PairSetup(Parts parts, Items items, LocalSite site, PairComparison comparison, Signal wakes) {
+record PairSetup(Dependencies dependencies, Items items, LocalSite site, PairComparison comparison, Signal wakes) {
     private static final int SALT_BYTES = 32;
 
     /** No account has this id, so the remote is offered to none. */
@@ -38,11 +38,12 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
     void start(Terms terms) throws PairException, RefusedException, RemoteException, RequestException {
         ClusterKey key = requireNoRenewal();
         PairMember self = site.self();
-        try (RemoteClient client = parts.remotes().open(terms.peer());
-                RemoteClient admin = parts.remotes().open(terms.admin())) {
-            PairCalls.Line line = PairCalls.over(admin, parts.secrets());
+        try (RemoteClient client = dependencies.remotes().open(terms.peer());
+                RemoteClient admin = dependencies.remotes().open(terms.admin())) {
+            PairCalls.Line line = PairCalls.over(admin, dependencies.secrets());
             PairCalls.Question greeting = new PairCalls.Question(self, "", List.of());
-            PairCalls.Hello peer = PairCalls.over(client, parts.secrets()).greet(greeting);
+            PairCalls.Hello peer =
+                    PairCalls.over(client, dependencies.secrets()).greet(greeting);
             if (!line.greet(greeting).site().equals(peer.site())) {
                 throw new PairException(
                         terms.peer().endpoint() + " and " + terms.admin().endpoint() + " lead to different clusters");
@@ -56,13 +57,14 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
                 PairGuard.requireAcceptable(own, peer);
                 PairGuard.requireAcceptable(peer, own);
             }
-            PairCalls.Line passed = terms.code().isEmpty() ? line : PairCalls.inSession(line, self, terms, parts);
+            PairCalls.Line passed =
+                    terms.code().isEmpty() ? line : PairCalls.inSession(line, self, terms, dependencies);
             if (!renews) {
                 comparison.requireNoClashes(passed, self, terms.merges());
             }
             String id = renews
                     ? own.pairing()
-                    : HexFormat.of().toHexDigits(parts.secrets().nextLong());
+                    : HexFormat.of().toHexDigits(dependencies.secrets().nextLong());
             PairCalls.Way here = newWay(terms.address(), terms.ca());
             boolean paired = false;
             try {
@@ -85,7 +87,7 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
                 paired = true;
             } finally {
                 if (!paired) {
-                    parts.accounts().deleteKey(here.accessKey());
+                    dependencies.accounts().deleteKey(here.accessKey());
                 }
             }
         }
@@ -93,8 +95,8 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
 
     /** A pairing hands out all secrets, and a renewal must first end the credentials that may be stolen. Returns the present cluster key. */
     private ClusterKey requireNoRenewal() throws PairException, RequestException {
-        ClusterKey key = parts.sealer().sealer().key();
-        if (Renewal.stored(parts.metadata())
+        ClusterKey key = dependencies.sealer().sealer().key();
+        if (Renewal.stored(dependencies.metadata())
                 .read()
                 .value()
                 .filter(Renewal::withholdsSecrets)
@@ -133,8 +135,8 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
         requireFree(site.hello(), question.from());
         Remote remote = remote(way);
         signer.protect(Map.of("cluster", question.from().cluster(), "address", way.endpoint(), "addressCa", way.ca()));
-        try (RemoteClient client = parts.remotes().open(remote)) {
-            PairCalls.Hello reached = PairCalls.over(client, parts.secrets())
+        try (RemoteClient client = dependencies.remotes().open(remote)) {
+            PairCalls.Hello reached = PairCalls.over(client, dependencies.secrets())
                     .call(PairCalls.HELLO, new PairCalls.Question(site.self(), "", List.of()), PairCalls.Hello.class);
             if (!reached.site().equals(question.from())) {
                 throw new PairException(way.endpoint() + " leads to another cluster");
@@ -152,18 +154,20 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
     }
 
     private PairCalls.Way newWay(String address, String ca) throws RefusedException, RequestException {
-        String region = Regions.of(parts.switches().ofCluster()).standard();
-        AccountKeys.NewKey key =
-                parts.accounts().createKey(LocalSite.root(parts.metadata()).id(), AccessKey.PAIR_KEY);
+        String region = Regions.of(dependencies.switches().ofCluster()).standard();
+        AccountKeys.NewKey key = dependencies
+                .accounts()
+                .createKey(LocalSite.root(dependencies.metadata()).id(), AccessKey.PAIR_KEY);
         return new PairCalls.Way(address, region, ca, key.accessKey(), key.secretKey());
     }
 
     private Remote remote(PairCalls.Way way) throws PairException, RequestException {
-        Optional<Remote> before = parts.remotes().all().stream()
+        Optional<Remote> before = dependencies.remotes().all().stream()
                 .filter(remote -> remote.name().equals(LocalSite.REMOTE))
                 .findFirst();
         try {
-            return parts.remotes()
+            return dependencies
+                    .remotes()
                     .sealed(
                             new Remote(
                                     LocalSite.REMOTE,
@@ -183,7 +187,7 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
 
     private void store(String id, PairMember peer, boolean preferred, PairCalls.Way here, Remote remote)
             throws RefusedException, RequestException {
-        parts.remotes().put(remote);
+        dependencies.remotes().put(remote);
         store(id, peer, preferred, here.accessKey());
     }
 
@@ -191,11 +195,11 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
     void store(String id, PairMember peer, boolean preferred, String accessKey)
             throws RefusedException, RequestException {
         byte[] salt = new byte[SALT_BYTES];
-        parts.secrets().nextBytes(salt);
+        dependencies.secrets().nextBytes(salt);
         String sealed = ItemFields.text(
-                Base64.getEncoder().encode(parts.sealer().sealer().seal(ValueNames.PAIR, salt)));
+                Base64.getEncoder().encode(dependencies.sealer().sealer().seal(ValueNames.PAIR, salt)));
         if (site.stored.read().value().filter(known -> known.id().equals(id)).isEmpty()) {
-            SafeguardRule rule = parts.safeguards().rule();
+            SafeguardRule rule = dependencies.safeguards().rule();
             items.rules.vouched().update(_ -> rule);
         }
         long revision = site.stored.read().revision();
@@ -203,16 +207,23 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
                 .map(known -> new Pairing(
                         id, peer, known.preferred(), accessKey, known.sealedSalt(), known.sinceMillis(), revision))
                 .or(() -> Optional.of(new Pairing(
-                        id, peer, preferred, accessKey, sealed, parts.clock().millis(), revision))));
+                        id,
+                        peer,
+                        preferred,
+                        accessKey,
+                        sealed,
+                        dependencies.clock().millis(),
+                        revision))));
         deleteKeysBut(accessKey);
         wakes.raise();
     }
 
     private void deleteKeysBut(String kept) throws RefusedException, RequestException {
-        for (AccessKey key :
-                parts.accounts().keys(LocalSite.root(parts.metadata()).id())) {
+        for (AccessKey key : dependencies
+                .accounts()
+                .keys(LocalSite.root(dependencies.metadata()).id())) {
             if (key.isPairKey() && !key.accessKey().equals(kept)) {
-                parts.accounts().deleteKey(key.accessKey());
+                dependencies.accounts().deleteKey(key.accessKey());
             }
         }
     }
@@ -247,9 +258,9 @@ record PairSetup(Parts parts, Items items, LocalSite site, PairComparison compar
             return;
         }
         deleteKeysBut("");
-        parts.remotes().remove(LocalSite.REMOTE);
+        dependencies.remotes().remove(LocalSite.REMOTE);
         for (Bucket bucket : items.buckets.all()) {
-            parts.objects().stop(bucket);
+            dependencies.objects().stop(bucket);
         }
     }
 }

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  * id that the sender gives for the name. Used by one thread.
  */
 final class PairedPrincipals {
-    private final Pairs.Parts parts;
+    private final Pairs.Dependencies dependencies;
     private final Items items;
     private final Ledger ledger;
 
-    PairedPrincipals(Pairs.Parts parts, Items items, Ledger ledger) {
-        this.parts = parts;
+    PairedPrincipals(Pairs.Dependencies dependencies, Items items, Ledger ledger) {
+        this.dependencies = dependencies;
         this.items = items;
         this.ledger = ledger;
     }
@@ -48,7 +48,7 @@ final class PairedPrincipals {
         for (PrincipalName name : names) {
             Optional<Pinning> named = Pinning.toNobody(name);
             if (named.isPresent()) {
-                parts.principals().holderOf(named.get().named()).ifPresent(id -> holders.put(name.text(), id));
+                dependencies.principals().holderOf(named.get().named()).ifPresent(id -> holders.put(name.text(), id));
             }
         }
         return holders;
@@ -70,9 +70,9 @@ final class PairedPrincipals {
             if (named == null || name.isPinned()) {
                 continue;
             }
-            Optional<String> holder = parts.principals().holderOf(named);
+            Optional<String> holder = dependencies.principals().holderOf(named);
             if (holder.isEmpty() && isBucket(item)) {
-                parts.principals().freed().add(named);
+                dependencies.principals().freed().add(named);
             }
             // A holder that the ledger does not know has yet to arrive.
             if (id != null && !holder.equals(Optional.of(id)) && ledger.knows(EntityItems.nameOf(named.kind(), id))) {
@@ -104,7 +104,7 @@ final class PairedPrincipals {
                         .ifPresent(ours -> released.add(new Pinning(ours, ours.id(), theirs != null)));
             }
         }
-        parts.principals().pin(released, new NamedPrincipals.Selection() {
+        dependencies.principals().pin(released, new NamedPrincipals.Selection() {
             @Override
             public boolean includes(Bucket bucket) throws RequestException {
                 return isUnsent(BucketItems.KIND + ':' + BucketItems.idOf(bucket));
@@ -126,7 +126,10 @@ final class PairedPrincipals {
                 && (before == null
                         || !before.get("name").equals(wanted.get("name"))
                         || !before.get("path").equals(wanted.get("path")))
-                && parts.principals().freed().mayContain(new AccountId(wanted.get("account")), wanted.get("name"));
+                && dependencies
+                        .principals()
+                        .freed()
+                        .mayContain(new AccountId(wanted.get("account")), wanted.get("name"));
     }
 
     static boolean mayHavePolicy(String item) {
@@ -150,7 +153,7 @@ final class PairedPrincipals {
     }
 
     private Optional<Entity> find(String id) throws RequestException {
-        return parts.metadata().read(new IdentityQuery.GetEntities(List.of(id))).entities().stream()
+        return dependencies.metadata().read(new IdentityQuery.GetEntities(List.of(id))).entities().stream()
                 .findFirst();
     }
 

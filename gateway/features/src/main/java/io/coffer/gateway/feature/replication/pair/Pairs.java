@@ -45,12 +45,12 @@ public final class Pairs implements Measured {
     final PairComparison comparison;
 
     private final MetricSet metrics = new MetricSet();
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final PairAnswers answers;
     private final Signal wakes = new Signal();
     private volatile @Nullable PairSender sender;
 
-    public record Parts(
+    public record Dependencies(
             MetadataService metadata,
             BucketService buckets,
             KeyStore masterKeys,
@@ -93,13 +93,13 @@ public final class Pairs implements Measured {
     /** @param differences the first of them */
     public record Comparison(int items, int different, List<PairProgress.Problem> differences) {}
 
-    public Pairs(Parts parts) {
-        this.parts = parts;
-        Items items = new Items(parts);
-        site = new LocalSite(parts, items);
-        comparison = new PairComparison(parts, items, site);
-        setup = new PairSetup(parts, items, site, comparison, wakes);
-        answers = new PairAnswers(site, setup, parts, items);
+    public Pairs(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        Items items = new Items(dependencies);
+        site = new LocalSite(dependencies, items);
+        comparison = new PairComparison(dependencies, items, site);
+        setup = new PairSetup(dependencies, items, site, comparison, wakes);
+        answers = new PairAnswers(site, setup, dependencies, items);
         gauge(
                 "coffer.pair.waiting.items",
                 "Identities and buckets whose changes are not yet sent to the other site",
@@ -117,7 +117,7 @@ public final class Pairs implements Measured {
                 "The time for which identities or buckets have been waiting or refused",
                 progress -> progress.behindSinceMillis() == 0
                         ? 0
-                        : Math.max(0, parts.clock().millis() - progress.behindSinceMillis()) / 1000.0);
+                        : Math.max(0, dependencies.clock().millis() - progress.behindSinceMillis()) / 1000.0);
     }
 
     private void gauge(String name, String description, ToDoubleFunction<PairProgress> value) {
@@ -133,7 +133,7 @@ public final class Pairs implements Measured {
     }
 
     public void reseal(Resealer resealer) throws RefusedException, RequestException {
-        Pairing.stored(parts.metadata()).update(known -> known.map(pairing -> pairing.resealed(resealer)));
+        Pairing.stored(dependencies.metadata()).update(known -> known.map(pairing -> pairing.resealed(resealer)));
     }
 
     public PairAnswers answers() {
@@ -196,7 +196,11 @@ public final class Pairs implements Measured {
         }
         return Optional.of(new Status(
                 pairing.peer().cluster(),
-                parts.remotes().find(LocalSite.REMOTE).map(Remote::endpoint).orElse(""),
+                dependencies
+                        .remotes()
+                        .find(LocalSite.REMOTE)
+                        .map(Remote::endpoint)
+                        .orElse(""),
                 pairing.sinceMillis(),
                 error,
                 site.unsent(pairing),

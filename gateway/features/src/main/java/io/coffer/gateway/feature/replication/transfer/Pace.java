@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps one transfer within the bandwidth of its remote, and notes its progress. */
 public final class Pace {
-    private final @Nullable Lanes lanes;
+    private final @Nullable TransferSlots slots;
     private volatile long progressNanos = System.nanoTime();
 
-    /** @param lanes null for a transfer that a client waits for, which has no limit */
-    public Pace(@Nullable Lanes lanes) {
-        this.lanes = lanes;
+    /** @param slots null for a transfer that a client waits for, which has no limit */
+    public Pace(@Nullable TransferSlots slots) {
+        this.slots = slots;
     }
 
     public void progressed() {
@@ -30,10 +30,10 @@ public final class Pace {
         return new FilterInputStream(bytes) {
             @Override
             public int read(byte[] into, int offset, int length) throws IOException {
-                Throttle throttle = lanes == null ? null : lanes.bandwidth.get();
+                Throttle throttle = slots == null ? null : slots.bandwidth.get();
                 int count = in.read(into, offset, throttle == null ? length : Math.min(length, throttle.sliceBytes()));
-                if (count > 0 && lanes != null) {
-                    lanes.bytes.add(count);
+                if (count > 0 && slots != null) {
+                    slots.bytes.add(count);
                     if (throttle != null && !throttle.tryTake(count)) {
                         throttle.awaitBytes(count);
                     }

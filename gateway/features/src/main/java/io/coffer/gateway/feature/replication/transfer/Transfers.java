@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Transfers implements AutoCloseable {
     private static final Duration STALLED = Duration.ofMinutes(2);
 
-    private final Lanes lanes;
+    private final TransferSlots slots;
     private final Set<Transfer> running = new HashSet<>();
     private final Map<String, Transfer> lastOfKey = new HashMap<>();
     private final BlockingQueue<Transfer> ended = new LinkedBlockingQueue<>();
@@ -32,13 +32,13 @@ public final class Transfers implements AutoCloseable {
         Runnable run(Pace pace) throws IOException, RequestException;
     }
 
-    public Transfers(Lanes lanes) {
-        this.lanes = lanes;
+    public Transfers(TransferSlots slots) {
+        this.slots = slots;
     }
 
     public void start(String key, long size, Work work) {
-        Transfer transfer =
-                new Transfer(key, size > Lanes.SMALL_BYTES ? lanes.large : lanes.small, work, lastOfKey.get(key));
+        Transfer transfer = new Transfer(
+                key, size > TransferSlots.SMALL_BYTES ? slots.large : slots.small, work, lastOfKey.get(key));
         lastOfKey.put(key, transfer);
         running.add(transfer);
         transfer.thread.start();
@@ -85,19 +85,19 @@ public final class Transfers implements AutoCloseable {
     private final class Transfer implements Runnable {
         final String key;
         final Thread thread = Thread.ofVirtual().name("transfer").unstarted(this);
-        private final Semaphore lane;
+        private final Semaphore slot;
         private final Work work;
         private @Nullable Transfer previous;
 
-        /** Null while it waits for its lane. */
+        /** Null while it waits for its slot. */
         volatile @Nullable Pace pace;
 
         volatile Runnable result = () -> {};
         volatile @Nullable Throwable failure;
 
-        Transfer(String key, Semaphore lane, Work work, @Nullable Transfer previous) {
+        Transfer(String key, Semaphore slot, Work work, @Nullable Transfer previous) {
             this.key = key;
-            this.lane = lane;
+            this.slot = slot;
             this.work = work;
             this.previous = previous;
         }
@@ -109,13 +109,13 @@ public final class Transfers implements AutoCloseable {
                     previous.thread.join();
                     previous = null;
                 }
-                lane.acquire();
+                slot.acquire();
                 try {
-                    Pace started = new Pace(lanes);
+                    Pace started = new Pace(slots);
                     pace = started;
                     result = work.run(started);
                 } finally {
-                    lane.release();
+                    slot.release();
                 }
             } catch (InterruptedException e) {
                 failure = new InterruptedIOException("the transfer was interrupted");

@@ -101,7 +101,7 @@ class PairSeededTest {
         String key = "KEY" + random.nextInt(3);
         switch (random.nextInt(10)) {
             case 0 -> {
-                site.tell(
+                site.execute(
                         new IdentityCommand.DeleteEntity(user.id(), user.info().revision(), true));
                 deleted.add(user.name());
             }
@@ -115,7 +115,7 @@ class PairSeededTest {
                 if (site.key(key) == null) {
                     site.addKey(user, key, "secret" + random.nextInt());
                 } else {
-                    site.tell(
+                    site.execute(
                             random.nextBoolean()
                                     ? new AccountCommand.DeleteAccessKey(key)
                                     : new AccountCommand.SetAccessKeyEnabled(key, random.nextBoolean()));

@@ -113,11 +113,11 @@ final class PairSite implements AutoCloseable, ObjectFlow {
                 clock,
                 new SecureRandom());
         safeguards = new Safeguards(
-                new Safeguards.Parts(metadata, sealer.sealer(), AuditLog.NONE, "", clock, new SecureRandom()));
+                new Safeguards.Dependencies(metadata, sealer.sealer(), AuditLog.NONE, "", clock, new SecureRandom()));
         devices = new Devices(metadata, sealer.sealer(), (_, _) -> {}, clock, new SecureRandom());
         principals =
                 new NamedPrincipals(metadata, buckets, new BucketDocuments(metadata, new BucketCache(metadata, clock)));
-        pairs = new Pairs(new Pairs.Parts(
+        pairs = new Pairs(new Pairs.Dependencies(
                 metadata,
                 buckets,
                 masterKeys,
@@ -234,7 +234,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
         return pairs.comparison.compare(line()).differences();
     }
 
-    void tell(SystemGroupCommand<?> command) {
+    void execute(SystemGroupCommand<?> command) {
         try {
             metadata.submit(command);
         } catch (RefusedException | RequestException e) {
@@ -243,7 +243,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
     }
 
     void addAccount() {
-        tell(new AccountCommand.CreateAccount(ACME, "5".repeat(64), "acme", "", false));
+        execute(new AccountCommand.CreateAccount(ACME, "5".repeat(64), "acme", "", false));
     }
 
     EntityInfo info(AccountId account, EntityKind kind, String id, String name) {
@@ -251,7 +251,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
     }
 
     void put(Entity entity) {
-        tell(new IdentityCommand.PutEntity(entity));
+        execute(new IdentityCommand.PutEntity(entity));
     }
 
     User addUser(AccountId account, String name) {
@@ -270,7 +270,7 @@ final class PairSite implements AutoCloseable, ObjectFlow {
     }
 
     void addKey(User user, String id, String secret) {
-        tell(new IdentityCommand.ReplaceAccessKey(
+        execute(new IdentityCommand.ReplaceAccessKey(
                 null,
                 new AccessKey(
                         id,

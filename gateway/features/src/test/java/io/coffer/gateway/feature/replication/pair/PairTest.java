@@ -90,8 +90,8 @@ class PairTest {
 
     @Test
     void everyKindOfItemFollowsThroughTheLog() throws Exception {
-        b.tell(new IdentityCommand.PutTenant(new Tenant("north", "the north", true, 7), true));
-        b.tell(new AccountCommand.CreateAccount(
+        b.execute(new IdentityCommand.PutTenant(new Tenant("north", "the north", true, 7), true));
+        b.execute(new AccountCommand.CreateAccount(
                 new AccountId("666666666666"), "6".repeat(64), "shop", "a@example.com", false, "north"));
         b.put(new ManagedPolicy(b.info(ACME, EntityKind.POLICY, "P", "reading"), "{}"));
         b.put(new Group(b.info(ACME, EntityKind.GROUP, "G", "staff"))
@@ -150,8 +150,8 @@ class PairTest {
                         a.sealer.sealer()))
                 .isEqualTo(links);
 
-        b.tell(new AccountCommand.DeleteAccount(new AccountId("666666666666")));
-        b.tell(new IdentityCommand.DeleteTenant("north"));
+        b.execute(new AccountCommand.DeleteAccount(new AccountId("666666666666")));
+        b.execute(new IdentityCommand.DeleteTenant("north"));
         b.buckets.delete(b.bucket("photos"));
         b.send();
         assertEqualSites();
@@ -198,8 +198,9 @@ class PairTest {
 
         a.now += Duration.ofHours(1).toMillis();
         b.put(b.user("alice").withPermissions(Permissions.NONE).withEnabled(false));
-        b.tell(new IdentityCommand.DeleteEntity("AIDAbob", b.user("bob").info().revision(), true));
-        b.tell(new IdentityCommand.DeleteEntity(
+        b.execute(
+                new IdentityCommand.DeleteEntity("AIDAbob", b.user("bob").info().revision(), true));
+        b.execute(new IdentityCommand.DeleteEntity(
                 "ANPAP", b.entity("ANPAP").info().revision(), true));
         a.put(a.user("alice")
                 .withPermissions(Permissions.NONE.withInline("write", "{ }").attach("ANPAP")));
@@ -222,7 +223,7 @@ class PairTest {
         a.losesAnswer = () -> b.key("SECOND") != null;
         a.send();
         assertThat(b.key("SECOND")).isNotNull();
-        a.tell(new AccountCommand.DeleteAccessKey("SECOND"));
+        a.execute(new AccountCommand.DeleteAccessKey("SECOND"));
         a.losesAnswer = () -> false;
         b.send();
         a.settle();
@@ -234,7 +235,7 @@ class PairTest {
     @Test
     void aRestoredSiteDeletesNothingAndRevivesNothing() throws Exception {
         int backup = a.group.calls().size();
-        a.tell(new AccountCommand.DeleteAccessKey("ALICE"));
+        a.execute(new AccountCommand.DeleteAccessKey("ALICE"));
         a.addKey(a.addUser(ACME, "bob"), "BOB", "bobs-secret");
         a.put("photos", DocumentKind.POLICY, "later");
         a.settle();
@@ -258,7 +259,7 @@ class PairTest {
         a.settle();
         try (PairSite trial = a.restored(1, a.group.calls().size())) {
             trial.connect(b);
-            trial.tell(new AccountCommand.DeleteAccessKey("ALICE"));
+            trial.execute(new AccountCommand.DeleteAccessKey("ALICE"));
 
             assertThatThrownBy(trial::send).hasMessageContaining("repeat 'coffer admin pair start'");
             assertThat(trial.pairs.status().orElseThrow().error()).contains("restored from a backup");
@@ -308,9 +309,9 @@ class PairTest {
     void aDeletedAccountIsDisabledWhileItsBucketKeepsIt() throws Exception {
         b.group.given().object(b.bucket("photos"), "key", 1);
         a.buckets.delete(a.bucket("photos"));
-        a.tell(new IdentityCommand.DeleteEntity(
+        a.execute(new IdentityCommand.DeleteEntity(
                 "AIDAalice", a.user("alice").info().revision(), true));
-        a.tell(new AccountCommand.DeleteAccount(ACME));
+        a.execute(new AccountCommand.DeleteAccount(ACME));
         a.settle();
 
         assertThat(b.group.ask(new AccountQuery.GetAccount(ACME)).account().enabled())
@@ -339,7 +340,7 @@ class PairTest {
         assertThat(b.user("alice").sshKeys()).isEmpty();
         assertThat(a.problems()).anyMatch(problem -> problem.contains("alice"));
 
-        b.tell(new IdentityCommand.DeleteEntity(
+        b.execute(new IdentityCommand.DeleteEntity(
                 "AGPAB", b.entity("AGPAB").info().revision(), true));
         a.settle();
         assertEqualSites();
@@ -370,7 +371,7 @@ class PairTest {
         assertThat(b.user("alice").permissions()).isEqualTo(denials);
         assertThat(b.user("alice").groups()).containsExactly("AGPAD");
 
-        b.tell(new IdentityCommand.DeleteEntity(
+        b.execute(new IdentityCommand.DeleteEntity(
                 "AGPAB", b.entity("AGPAB").info().revision(), true));
         a.settle();
         assertEqualSites();
@@ -454,7 +455,7 @@ class PairTest {
 
     @Test
     void aNameCanBeUsedAgainWhenOnlyOneSiteHasForgottenItsDeletion() throws Exception {
-        a.tell(new AccountCommand.DeleteAccessKey("ALICE"));
+        a.execute(new AccountCommand.DeleteAccessKey("ALICE"));
         a.settle();
         a.now += Duration.ofDays(101).toMillis();
         b.now += Duration.ofDays(95).toMillis();

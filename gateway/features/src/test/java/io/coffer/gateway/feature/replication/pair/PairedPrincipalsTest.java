@@ -110,7 +110,7 @@ class PairedPrincipalsTest {
         a.put("photos", DocumentKind.POLICY, policiesFor(PINNED).getFirst());
         a.put(role(a).withTrustPolicy(policiesFor(PINNED).getLast()));
         if (byRename) {
-            a.tell(new IdentityCommand.DeleteEntity(
+            a.execute(new IdentityCommand.DeleteEntity(
                     a.user(FIRST).id(), a.user(FIRST).info().revision(), true));
             User bob = a.user(SECOND);
             a.put(bob.withInfo(bob.info().withName("ann")).withoutSessions());
@@ -147,7 +147,7 @@ class PairedPrincipalsTest {
     void aRevocationDoesNotWaitWithARename() throws Exception {
         User bob = a.addUser(PairSite.ACME, "bob");
         a.settle();
-        a.tell(new IdentityCommand.DeleteEntity(
+        a.execute(new IdentityCommand.DeleteEntity(
                 a.user(FIRST).id(), a.user(FIRST).info().revision(), true));
         a.put(bob.withInfo(bob.info().withName("ann")).withoutSessions());
         grant(a);
@@ -164,7 +164,7 @@ class PairedPrincipalsTest {
 
     private void replaceAnn(boolean renamed) {
         User ann = a.user(FIRST);
-        a.tell(
+        a.execute(
                 renamed
                         ? new IdentityCommand.PutEntity(ann.withInfo(ann.info().withName("anne")))
                         : new IdentityCommand.DeleteEntity(ann.id(), ann.info().revision(), true));

@@ -16,7 +16,7 @@ import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.recovery.WindowCommand;
 import io.coffer.gateway.access.factor.Device;
 import io.coffer.gateway.access.factor.Devices;
-import io.coffer.gateway.access.factor.Seed;
+import io.coffer.gateway.access.factor.TotpSecret;
 import io.coffer.gateway.access.factor.VirtualDevices;
 import io.coffer.gateway.access.safeguard.Act;
 import io.coffer.gateway.access.safeguard.SafeguardRule;
@@ -85,7 +85,7 @@ class PairedSafeguardsTest {
     }
 
     private static void change(PairSite site, String key, UnaryOperator<AccessKey> change) {
-        site.tell(new IdentityCommand.ReplaceAccessKey(site.key(key), change.apply(site.key(key)), 0, 0));
+        site.execute(new IdentityCommand.ReplaceAccessKey(site.key(key), change.apply(site.key(key)), 0, 0));
     }
 
     private static void window(PairSite site, long millis) throws Exception {
@@ -93,7 +93,7 @@ class PairedSafeguardsTest {
                 .change(new WindowCommand.SetWindow(site.bucket("photos").id(), millis));
     }
 
-    private static Seed enrol(PairSite site, String holder, String... recovery) throws Exception {
+    private static TotpSecret enrol(PairSite site, String holder, String... recovery) throws Exception {
         Device device = site.devices
                 .create(VirtualDevices.serial(site.root, "/", "phone"))
                 .enabledAt(site.now)
@@ -325,9 +325,9 @@ class PairedSafeguardsTest {
     void codesThatOneSiteHasUsedFailAtTheOther() throws Exception {
         pairHardened();
         String alice = a.user("alice").id();
-        Seed seed = enrol(a, alice, "one", "two", "three");
+        TotpSecret seed = enrol(a, alice, "one", "two", "three");
         assertEqual();
-        long step = a.now / Seed.STEP_MILLIS;
+        long step = a.now / TotpSecret.STEP_MILLIS;
         a.devices.consume(alice, seed.code(step + 1));
         a.devices.consume(alice, "one");
         b.devices.consume(alice, seed.code(step));
@@ -356,7 +356,7 @@ class PairedSafeguardsTest {
     @Test
     void theOtherSiteCannotReplaceTheDeviceOfMfaDelete() throws Exception {
         pair();
-        Seed seed = enrol(a, a.root.value());
+        TotpSecret seed = enrol(a, a.root.value());
         a.buckets.set(a.addBucket(a.root, "photos"), new BucketSetting.MfaVersions(Versioning.ENABLED, true));
         assertEqual();
         enrol(b, b.root.value());

@@ -75,7 +75,7 @@ class RemovedRightsTest {
 
     private static void delete(PairSite site, String name) {
         User user = site.user(name);
-        site.tell(new IdentityCommand.DeleteEntity(user.id(), user.info().revision(), true));
+        site.execute(new IdentityCommand.DeleteEntity(user.id(), user.info().revision(), true));
     }
 
     private void pairAgain() throws Exception {

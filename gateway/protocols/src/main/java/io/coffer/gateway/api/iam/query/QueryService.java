@@ -48,11 +48,12 @@ public final class QueryService implements FrontEnd {
 
     private static final String PAYLOAD_HASH = "x-amz-content-sha256";
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final List<QueryApi> apis;
 
     /** The dependencies of the pipeline. */
-    public record Parts(RequestIds ids, SenderCheck senders, AuditLog audit, InstantSource clock, FairShares shares) {}
+    public record Dependencies(
+            RequestIds ids, SenderCheck senders, AuditLog audit, InstantSource clock, FairShares shares) {}
 
     /** The facts gathered about a request so far, for its response and the audit log. */
     private static final class Progress {
@@ -67,8 +68,8 @@ public final class QueryService implements FrontEnd {
     }
 
     /** @param apis the APIs; the first answers requests that name none of them */
-    public QueryService(Parts parts, List<QueryApi> apis) {
-        this.parts = parts;
+    public QueryService(Dependencies dependencies, List<QueryApi> apis) {
+        this.dependencies = dependencies;
         this.apis = List.copyOf(apis);
     }
 
@@ -82,9 +83,10 @@ public final class QueryService implements FrontEnd {
         RequestHead head = exchange.head();
         String service = QueryTraits.signedService(head);
         Progress progress = new Progress(
-                parts.ids().nextId(), find(api -> api.name().equals(service)).orElse(apis.getFirst()));
+                dependencies.ids().nextId(),
+                find(api -> api.name().equals(service)).orElse(apis.getFirst()));
         try (Work.Scope scope = new Work(progress.id).enter()) {
-            try (Ticket ticket = parts.shares().ticket(exchange.transfer())) {
+            try (Ticket ticket = dependencies.shares().ticket(exchange.transfer())) {
                 byte[] body = FormBodies.read(exchange, ticket);
                 Parameters parameters =
                         Parameters.parse(QueryTraits.query(head), new String(body, StandardCharsets.ISO_8859_1));
@@ -99,7 +101,7 @@ public final class QueryService implements FrontEnd {
                 RequestException refusal = refusal(e);
                 QueryFailure failure = QueryFailure.of(refusal);
                 String why = refusal.why().isEmpty() ? failure.message() : refusal.why();
-                parts.audit().record(event(exchange, progress).refused(failure.status(), failure.code(), why));
+                dependencies.audit().record(event(exchange, progress).refused(failure.status(), failure.code(), why));
                 send(exchange, failure.status(), failure.document(progress.api, progress.id), progress);
             }
             return true;
@@ -113,7 +115,7 @@ public final class QueryService implements FrontEnd {
             progress.event = AuditEvent.begin(
                             api,
                             progress.id,
-                            parts.clock().millis(),
+                            dependencies.clock().millis(),
                             exchange.peer().address())
                     .operation(exchange.head().method());
         }
@@ -135,7 +137,7 @@ public final class QueryService implements FrontEnd {
         }
         // A plus in the query is a space here, unlike in S3, and clients sign it as one.
         Request request = Request.parse(head.method(), head.target().replace("+", "%20"), head.headers(), null);
-        long now = parts.clock().millis();
+        long now = dependencies.clock().millis();
         Authentication sender = action.signed()
                 ? authenticate(request, body, now)
                 : new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, head.headers());
@@ -153,7 +155,7 @@ public final class QueryService implements FrontEnd {
         QueryResult result = action.handler().run(call);
         ByteBuffer document = document(action.name(), result, progress);
         if (action.changes()) {
-            parts.audit().record(event.succeeded(200));
+            dependencies.audit().record(event.succeeded(200));
         }
         return document;
     }
@@ -187,7 +189,7 @@ public final class QueryService implements FrontEnd {
             }
         }
         headers.add(PAYLOAD_HASH, HexFormat.of().formatHex(ChecksumAlgorithm.SHA256.digest(body)));
-        Authentication sender = parts.senders().authenticate(request.withHeaders(headers.build()), now);
+        Authentication sender = dependencies.senders().authenticate(request.withHeaders(headers.build()), now);
         if (sender.identity() instanceof Identity.Anonymous) {
             throw new RequestException(RequestError.MISSING_AUTHENTICATION_TOKEN);
         }

@@ -63,7 +63,7 @@ class QueryServiceTest {
     private final ExchangeHandler handler = FrontEnd.when(
                     RequestHead::isAtRoot,
                     new QueryService(
-                            new QueryService.Parts(
+                            new QueryService.Dependencies(
                                     new RequestIds(clock, () -> random),
                                     new Authenticator(
                                             AuthSettings.DEFAULT.ofAdmin(QueryService.SIGNING_SERVICES),

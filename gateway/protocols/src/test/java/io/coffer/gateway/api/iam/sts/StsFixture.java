@@ -98,7 +98,7 @@ public final class StsFixture implements AutoCloseable {
                 List.of(IpRange.parse("127.0.0.1").orElseThrow()));
         federation = new Federation(Sources.load(settings, _ -> new byte[0]), outbound, identities, events::add, clock);
         QueryService service = new QueryService(
-                new QueryService.Parts(
+                new QueryService.Dependencies(
                         new RequestIds(clock, ThreadLocalRandom::current),
                         new Authenticator(
                                 AuthSettings.DEFAULT.ofAdmin(QueryService.SIGNING_SERVICES), identities.credentials()),

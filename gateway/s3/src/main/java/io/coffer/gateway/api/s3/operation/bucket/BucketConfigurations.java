@@ -39,7 +39,7 @@ public final class BucketConfigurations {
      *
      * @param random a source for the calling thread
      */
-    public record Parts(
+    public record Dependencies(
             BucketDocuments documents,
             BucketService changes,
             LockBounds locks,
@@ -52,14 +52,15 @@ public final class BucketConfigurations {
     private BucketConfigurations() {}
 
     /** The operations of all these configurations. */
-    public static List<Row> all(Buckets buckets, Parts parts) {
+    public static List<Row> all(Buckets buckets, Dependencies dependencies) {
         ConfigurationTable table = new ConfigurationTable(buckets);
-        fill(table, parts, parts.documents(), parts.changes());
+        fill(table, dependencies, dependencies.documents(), dependencies.changes());
         return Stream.concat(table.rows().stream(), UnsetConfigurations.all(buckets).stream())
                 .toList();
     }
 
-    private static void fill(ConfigurationTable table, Parts parts, BucketDocuments documents, BucketService changes) {
+    private static void fill(
+            ConfigurationTable table, Dependencies dependencies, BucketDocuments documents, BucketService changes) {
         table.entry("accelerate", new AccelerationCodec(changes))
                 .get("GetBucketAccelerateConfiguration", "s3:GetAccelerateConfiguration", null)
                 .put(
@@ -73,7 +74,7 @@ public final class BucketConfigurations {
                 .put("PutBucketCors", "s3:PutBucketCORS", Documents::readPromised, MAX_CORS_BYTES);
         table.entry(
                         "default-storage-class",
-                        new DefaultClassCodec(new NewObjectClasses(parts.classes(), documents), changes))
+                        new DefaultClassCodec(new NewObjectClasses(dependencies.classes(), documents), changes))
                 .get("GetBucketDefaultStorageClass", "s3:GetBucketDefaultStorageClass", null)
                 .put(
                         "PutBucketDefaultStorageClass",
@@ -82,7 +83,7 @@ public final class BucketConfigurations {
                         S3Limits.MAX_SETTING_BYTES);
         table.removable(
                         "encryption",
-                        new BucketEncryptionCodec(parts.encryption(), changes),
+                        new BucketEncryptionCodec(dependencies.encryption(), changes),
                         "DeleteBucketEncryption",
                         "s3:PutEncryptionConfiguration")
                 .get(
@@ -97,7 +98,7 @@ public final class BucketConfigurations {
                 .but("no dual-layer encryption (aws:kms:dsse)");
         table.removable(
                         "lifecycle",
-                        new LifecycleRulesCodec(documents, changes, parts.classes(), parts.random()),
+                        new LifecycleRulesCodec(documents, changes, dependencies.classes(), dependencies.random()),
                         "DeleteBucketLifecycle",
                         "s3:PutLifecycleConfiguration")
                 .get(
@@ -110,7 +111,7 @@ public final class BucketConfigurations {
                         Documents::readPromised,
                         MAX_LIFECYCLE_BYTES)
                 .but("transitions need [storage classes](../use/tiering.md) that the operator has defined");
-        table.entry("object-lock", new ObjectLockCodec(changes, parts.locks(), parts.acts()))
+        table.entry("object-lock", new ObjectLockCodec(changes, dependencies.locks(), dependencies.acts()))
                 .get(
                         "GetObjectLockConfiguration",
                         "s3:GetBucketObjectLockConfiguration",
@@ -122,7 +123,7 @@ public final class BucketConfigurations {
                         S3Limits.MAX_SETTING_BYTES);
         table.removable(
                         "ownershipControls",
-                        new OwnershipCodec(parts.lists(), changes),
+                        new OwnershipCodec(dependencies.lists(), changes),
                         "DeleteBucketOwnershipControls",
                         "s3:PutBucketOwnershipControls")
                 .get(

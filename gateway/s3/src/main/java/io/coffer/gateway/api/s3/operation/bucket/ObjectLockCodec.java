@@ -35,7 +35,9 @@ record ObjectLockCodec(BucketService changes, LockBounds bounds, S3Acts acts)
     @Override
     public void put(Bucket named, ObjectLock asked, Request request) throws RequestException {
         // The request has found the bucket before it read the body, unless its revision has been compared since.
-        Bucket bucket = ExpectedRevision.of(request.headers()).isGiven() ? named : changes.find(named.id()).orElse(named);
+        Bucket bucket = ExpectedRevision.of(request.headers()).isGiven()
+                ? named
+                : changes.find(named.id()).orElse(named);
         ObjectLock before = bucket.settings().partition().lock();
         if (before.enabled() && asked.equals(before)) {
             changes.settle(bucket);

@@ -62,7 +62,8 @@ public final class PutBucketVersioning implements Operation {
         ExpectedRevision expected = ExpectedRevision.of(request.headers());
         Bucket bucket = expected.isGiven() ? buckets.again(buckets.of(request)) : buckets.of(request);
         if (expected.isGiven()) {
-            expected.require(Revisions.of(new VersioningConfiguration(bucket.versioning(), MfaDelete.isOn(bucket)).toXml()));
+            expected.require(
+                    Revisions.of(new VersioningConfiguration(bucket.versioning(), MfaDelete.isOn(bucket)).toXml()));
         }
         if (asked.versioning() != Versioning.ENABLED
                 && !Subscriptions.of(documents, bucket)

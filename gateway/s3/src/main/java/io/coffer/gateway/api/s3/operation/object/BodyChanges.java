@@ -41,7 +41,8 @@ final class BodyChanges {
         request.notes().chargeDeferred();
         Request permitted = request.with(permit);
         return overrides.concerns(bucket, change)
-                ? overrides.change(spec.name(), permitted, bucket, version, change, versions.expected(permitted, version, change))
+                ? overrides.change(
+                        spec.name(), permitted, bucket, version, change, versions.expected(permitted, version, change))
                 : versions.change(permitted, version, change);
     }
 }

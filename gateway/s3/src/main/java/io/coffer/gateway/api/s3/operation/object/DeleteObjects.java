@@ -83,7 +83,7 @@ public final class DeleteObjects implements Operation {
             try {
                 DeleteTarget target = target(item, bypassing);
                 Target.ObjectTarget object = new Target.ObjectTarget(bucket.name(), item.key());
-                Set<String> actions = tells(item) ? DELETE_AND_READ : DELETE;
+                Set<String> actions = revealsObject(item) ? DELETE_AND_READ : DELETE;
                 access.require(new AccessQuestion(request, actions, object, bucket, item.versionId()));
                 plan.add(new Planned(i, item, target));
             } catch (RequestException e) {
@@ -133,7 +133,7 @@ public final class DeleteObjects implements Operation {
     private record Planned(int index, DeleteRequest.Item item, DeleteTarget target) {}
 
     /** Whether success or failure says what the object is like. */
-    private static boolean tells(DeleteRequest.Item item) {
+    private static boolean revealsObject(DeleteRequest.Item item) {
         boolean ofAny = item.etag() == null || item.etag().equals("*");
         return !ofAny || item.size() != null || item.lastModifiedTime() != null;
     }

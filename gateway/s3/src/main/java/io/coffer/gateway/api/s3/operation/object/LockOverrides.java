@@ -71,7 +71,13 @@ public record LockOverrides(ObjectService objects, S3Acts acts) {
     }
 
     /** Changes the version that it has examined, and no later one of the key. Returns the headers that name it. */
-    Headers change(String operation, Request request, Bucket bucket, VersionSelector asked, VersionChange change, @Nullable ExpectedAttributes expected)
+    Headers change(
+            String operation,
+            Request request,
+            Bucket bucket,
+            VersionSelector asked,
+            VersionChange change,
+            @Nullable ExpectedAttributes expected)
             throws RequestException {
         VersionCheck permitted = new PermittedVersion(request);
         ObjectVersion found = objects.head(bucket, request.key(), asked, permitted);

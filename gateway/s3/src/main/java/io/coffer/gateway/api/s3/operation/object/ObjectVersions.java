@@ -50,7 +50,14 @@ final class ObjectVersions {
             objects.head(bucket, request.key(), version, check);
         }
         PutReply changed = objects.changes()
-                .change(bucket, request.key(), version, request.permit().selector(version), change, check, new VersionChanges.Conditions(false, expected));
+                .change(
+                        bucket,
+                        request.key(),
+                        version,
+                        request.permit().selector(version),
+                        change,
+                        check,
+                        new VersionChanges.Conditions(false, expected));
         Headers.Builder response = new Headers.Builder();
         VersionIds.write(bucket, changed.version(), changed.nullVersion(), response);
         return response.build();
@@ -61,7 +68,8 @@ final class ObjectVersions {
      * revision is stored.
      */
     @Nullable
-    ExpectedAttributes expected(Request request, VersionSelector version, VersionChange change) throws RequestException {
+    ExpectedAttributes expected(Request request, VersionSelector version, VersionChange change)
+            throws RequestException {
         ExpectedRevision revision = ExpectedRevision.of(request.headers());
         boolean tags = change instanceof VersionChange.Tags;
         if (!revision.isGiven() || !(tags || change instanceof VersionChange.Retention)) {

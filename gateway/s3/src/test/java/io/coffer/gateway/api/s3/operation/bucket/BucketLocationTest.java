@@ -82,7 +82,7 @@ final class BucketLocationTest {
 
     private void define(String name, String scheme, Sites sites) {
         ProtectionScheme copies = ProtectionScheme.parse(scheme);
-        group.tell(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(name, copies, copies, 0, null, sites)));
+        group.execute(new ProtectionCommand.CreatePolicy(new ProtectionPolicy(name, copies, copies, 0, null, sites)));
     }
 
     private BucketLocation of(String constraint) throws RequestException {

@@ -12,7 +12,7 @@ import io.coffer.gateway.store.metadata.Protections;
 import java.time.InstantSource;
 
 /** The services with which rollbacks are planned, started and cancelled. */
-public record RollbackParts(
+public record RollbackDependencies(
         Rollbacks rollbacks,
         MetadataService metadata,
         BucketService buckets,

@@ -21,7 +21,7 @@ import java.util.function.Function;
  *
  * @param disks the report of a node on its disks; empty if it does not answer
  */
-public record AdminParts(
+public record AdminDependencies(
         MetadataService metadata,
         BucketService buckets,
         Protections protections,

@@ -20,10 +20,10 @@ import org.slf4j.LoggerFactory;
  * Keeps the addresses of all metaservers and the removed nodes for a node's next start. The configured ones may have been replaced by then, and only the members of the
  * system group store the map. See docs/internals/formats/raft-storage.md. Thread-safe.
  */
-public final class StoredSeeds {
+public final class StoredMetaservers {
     static final String FILE_NAME = "metaservers";
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoredSeeds.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StoredMetaservers.class);
     private static final String HEAD = "coffer-metaservers: 1\n";
     private static final String REMOVED_FILE = "removed-nodes";
     private static final String REMOVED_HEAD = "coffer-removed-nodes: 1\n";
@@ -34,7 +34,7 @@ public final class StoredSeeds {
     private volatile Set<NodeId> removed;
     private volatile long revision;
 
-    public StoredSeeds(FileSystem directory) {
+    public StoredMetaservers(FileSystem directory) {
         this.directory = directory;
         this.stored = read(FILE_NAME, HEAD, HostPort::parse);
         this.removed = Set.copyOf(read(REMOVED_FILE, REMOVED_HEAD, NodeId::parse));

@@ -17,7 +17,7 @@ import io.coffer.gateway.store.object.ObjectService;
 import java.time.InstantSource;
 
 /** The dependencies of Swift's API. */
-public record SwiftParts(
+public record SwiftDependencies(
         RequestIds ids,
         S3Bridge bridge,
         Identities identities,

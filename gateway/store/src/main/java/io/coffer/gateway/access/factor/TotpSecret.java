@@ -15,14 +15,14 @@ import java.util.stream.LongStream;
 import org.bouncycastle.util.encoders.Base32;
 
 /** The secret of a device, from which RFC 6238 derives six digits for every 30 seconds. */
-public record Seed(String base32) {
+public record TotpSecret(String base32) {
     public static final long STEP_MILLIS = 30_000;
     private static final int BYTES = 20;
 
-    static Seed random(SecureRandom random) {
+    static TotpSecret random(SecureRandom random) {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
-        return new Seed(Base32.toBase32String(bytes));
+        return new TotpSecret(Base32.toBase32String(bytes));
     }
 
     /** @param step the number of steps since 1970 */
@@ -60,6 +60,6 @@ public record Seed(String base32) {
 
     @Override
     public String toString() {
-        return "Seed[hidden]";
+        return "TotpSecret[hidden]";
     }
 }

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers between turns how far each lane has come. A cursor stays behind its slowest lane, so without these marks the next turn would repeat the
+ * Remembers between turns how far each shard has come. A cursor stays behind its slowest shard, so without these marks the next turn would repeat the
  * messages of the others. A lost mark costs only that repetition. Thread-safe.
  */
-final class LaneMarks {
+final class ShardMarks {
 
     private final Map<Log, Kept> kept = Caches.of(HeapShare.EVENT_MARKS.bytes(), 500);
 
-    /** The last entry that a lane has delivered. */
+    /** The last entry that a shard has delivered. */
     record Mark(long number, long tick) {
         /** The tick tells a new log with the same numbers apart. */
         boolean covers(long otherNumber, long otherTick) {
@@ -33,7 +33,7 @@ final class LaneMarks {
 
     private record Kept(long position, int failures, Map<Integer, Mark> marks) {}
 
-    /** The marks by their lanes. They are void after a turn of another gateway, which may have repeated an earlier event of a key. */
+    /** The marks by their shards. They are void after a turn of another gateway, which may have repeated an earlier event of a key. */
     Map<Integer, Mark> take(Turn turn, ChangeCursor cursor) {
         Kept last = kept.remove(new Log(turn));
         return new ConcurrentHashMap<>(

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-final class StoredSeedsFormatTest {
+final class StoredMetaserversFormatTest {
     private final CrashableFileSystem files = new CrashableFileSystem();
     private final List<HostPort> configured = List.of(HostPort.parse("a:1"));
 
@@ -28,12 +28,14 @@ final class StoredSeedsFormatTest {
                 "b:2",
                 Node.State.UP,
                 false);
-        StoredSeeds seeds = new StoredSeeds(files);
+        StoredMetaservers seeds = new StoredMetaservers(files);
         seeds.update(ClusterMap.of(1, List.of(node), List.of(), List.of()));
         seeds.update(ClusterMap.EMPTY);
 
-        assertThat(files.readSmall(StoredSeeds.FILE_NAME, 100)).asString().isEqualTo("coffer-metaservers: 1\nb:1\n");
-        assertThat(new StoredSeeds(files).after(configured))
+        assertThat(files.readSmall(StoredMetaservers.FILE_NAME, 100))
+                .asString()
+                .isEqualTo("coffer-metaservers: 1\nb:1\n");
+        assertThat(new StoredMetaservers(files).after(configured))
                 .map(HostPort::toString)
                 .containsExactly("a:1", "b:1");
     }
@@ -41,14 +43,14 @@ final class StoredSeedsFormatTest {
     @Test
     void removedNodesAreRememberedUntilTheNextStartHasAMap() throws Exception {
         NodeId former = new NodeId(new UUID(0, 1));
-        new StoredSeeds(files)
+        new StoredMetaservers(files)
                 .update(ClusterMap.of(
                         1, List.of(), List.of(), List.of(), List.of(), List.of(new RemovedNode(former, 1))));
 
         assertThat(files.readSmall("removed-nodes", 100))
                 .asString()
                 .isEqualTo("coffer-removed-nodes: 1\n00000000-0000-0000-0000-000000000001\n");
-        StoredSeeds restarted = new StoredSeeds(files);
+        StoredMetaservers restarted = new StoredMetaservers(files);
         assertThat(restarted.wasRemoved(former)).isTrue();
         // A restore may bring a removed dataserver back.
         restarted.update(ClusterMap.of(2, List.of(), List.of(), List.of()));
@@ -57,8 +59,8 @@ final class StoredSeedsFormatTest {
 
     @Test
     void aDamagedFileIsIgnored() throws Exception {
-        files.replace(StoredSeeds.FILE_NAME, "coffer-metaservers: 1\nb:x".getBytes(StandardCharsets.UTF_8));
+        files.replace(StoredMetaservers.FILE_NAME, "coffer-metaservers: 1\nb:x".getBytes(StandardCharsets.UTF_8));
 
-        assertThat(new StoredSeeds(files).after(configured)).isEqualTo(configured);
+        assertThat(new StoredMetaservers(files).after(configured)).isEqualTo(configured);
     }
 }

@@ -10,8 +10,8 @@ import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 
-/** The dependencies of the routes for delivery hosts, in addition to the other {@link AdminParts}. */
-public record DeliveryParts(
+/** The dependencies of the routes for delivery hosts, in addition to the other {@link AdminDependencies}. */
+public record DeliveryDependencies(
         StoredObjects objects,
         FolderArchives archives,
         DeliveryAccess openness,

@@ -7,15 +7,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The limits that all transfers of this gateway to or from one remote share. Thread-safe. */
-public final class Lanes {
-    /** Objects above this size take the few lanes for large ones, so that they never hold up the small ones. */
+public final class TransferSlots {
+    /** Objects above this size take the few slots for large ones, so that they never hold up the small ones. */
     public static final long SMALL_BYTES = 1 << 20;
 
-    private static final int SMALL_LANES = 64;
-    private static final int LARGE_LANES = 8;
+    private static final int SMALL_SLOTS = 64;
+    private static final int LARGE_SLOTS = 8;
 
-    final Semaphore small = new Semaphore(SMALL_LANES, true);
-    final Semaphore large = new Semaphore(LARGE_LANES, true);
+    final Semaphore small = new Semaphore(SMALL_SLOTS, true);
+    final Semaphore large = new Semaphore(LARGE_SLOTS, true);
     final Supplier<@Nullable Throttle> bandwidth;
     final LongAdder bytes;
 
@@ -23,7 +23,7 @@ public final class Lanes {
      * @param bandwidth gives this gateway's part of the remote's limit; null for none
      * @param bytes counts the traffic
      */
-    public Lanes(Supplier<@Nullable Throttle> bandwidth, LongAdder bytes) {
+    public TransferSlots(Supplier<@Nullable Throttle> bandwidth, LongAdder bytes) {
         this.bandwidth = bandwidth;
         this.bytes = bytes;
     }
