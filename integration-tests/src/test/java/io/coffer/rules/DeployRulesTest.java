@@ -43,6 +43,24 @@ final class DeployRulesTest {
                 .check(ArchitectureTest.COFFER);
     }
 
+    /** A misspelt name would silently give zero or false, so answers are read as the records of their routes. */
+    @Test
+    void commandsReadNoMemberOfAnAnswerByItsName() {
+        assertThat(ArchitectureTest.COFFER.that(resideInAnyPackage("io.coffer.deploy.cli..", "io.coffer.deploy.declared..")).stream()
+                        .flatMap(user -> user.getAccessesFromSelf().stream())
+                        .filter(use -> use.getTargetOwner().getPackageName().startsWith("tools.jackson.databind")
+                                && use.getName().matches("path|get|at|has|hasNonNull|required.*|optional|find.*"))
+                        .map(use -> use.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+                        .distinct())
+                .containsExactlyInAnyOrder(
+                        "AdminClient", // It and the next one handle any answer alike.
+                        "Table",
+                        "BlockDevice", // It and the next ones read the JSON of lsblk, Kubernetes and MinIO.
+                        "PodLocation",
+                        "SharedSecret",
+                        "Namesakes");
+    }
+
     @Test
     void eachRoleIsWiredByOneClass() {
         assertThat(callers(Gateway.class, "<init>")).containsExactly(GatewayRole.class.getName());

@@ -206,7 +206,10 @@ final class FeatureLayer implements Measured {
                 new ScrapeToken(metadata, dependencies.sealer().sealer(), clock),
                 new ScrapeTargets(inspection.peers(), dependencies.map()),
                 new HostMetrics(
-                        inspection.peers().self(), dependencies.local().process(), inspection.processes(), dependencies.map()));
+                        inspection.peers().self(),
+                        dependencies.local().process(),
+                        inspection.processes(),
+                        dependencies.map()));
         // Gateway.startServingJobs starts the rate limits and the usage records, which a metaserver needs too.
         rateLimits = new RateLimits(metadata);
         rateShares = measured(new RateShares(rateLimits, inspection.peers(), Ticker.SYSTEM));
@@ -232,9 +235,12 @@ final class FeatureLayer implements Measured {
                 settings.patience().verification());
         jobs.add(at -> verifier.background().job(at.share()));
 
-        backups = new BackupJobs(dependencies.metadata(), dependencies.sealer().sealer(), clock, dependencies.secrets());
-        diskBackups = new DiskBackups(dependencies.metadata(), dependencies.sealer().sealer(), clock);
-        usage = measured(new TrafficRecorder(metadata, clock, dependencies.secrets().nextLong()));
+        backups =
+                new BackupJobs(dependencies.metadata(), dependencies.sealer().sealer(), clock, dependencies.secrets());
+        diskBackups =
+                new DiskBackups(dependencies.metadata(), dependencies.sealer().sealer(), clock);
+        usage = measured(
+                new TrafficRecorder(metadata, clock, dependencies.secrets().nextLong()));
         windowWatch = new WindowWatch(metadata, store.bucketService, clock);
         jobs.add(_ -> windowWatch.job());
         StorageSampler storageSampler = measured(new StorageSampler(
@@ -281,7 +287,10 @@ final class FeatureLayer implements Measured {
                 diskBackups,
                 () -> dependencies.authority().get().isPresent(),
                 new CertificateInventory(
-                        metadata, domains, dependencies.authority(), dependencies.sealer().sealer()::key),
+                        metadata,
+                        domains,
+                        dependencies.authority(),
+                        dependencies.sealer().sealer()::key),
                 history,
                 quotaSurvey::tight,
                 bottlenecks,
@@ -298,8 +307,8 @@ final class FeatureLayer implements Measured {
         alarmDelivery =
                 measured(new AlarmDelivery(dependencies.alarms(), health::latest, metadata, inspection.peers(), clock));
         // The process starts the jobs of alarm messages, ACME and the directory through their components.
-        clusterSettings =
-                new ClusterSettings(metadata, dependencies.map(), dependencies.sealer().sealer(), inspection.peers());
+        clusterSettings = new ClusterSettings(
+                metadata, dependencies.map(), dependencies.sealer().sealer(), inspection.peers());
 
         branding = new StoredBranding(metadata, access.identities.tenants(), clock);
         OwnSite site = new OwnSite(

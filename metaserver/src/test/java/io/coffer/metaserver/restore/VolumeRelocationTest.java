@@ -104,6 +104,13 @@ final class VolumeRelocationTest {
         assertThat(members.getLast().isBehindFromTheStart()).isFalse();
     }
 
+    @Test
+    void anAddedCopyStaysAMemberAlthoughAllDisksBeforeItAreAway() {
+        List<Member> members = relocate(on(A), Map.of(new Holder(2, C), 10L), C).members();
+        assertThat(members).extracting(Member::location).hasSize(3).startsWith(A).endsWith(C);
+        assertThat(members.get(1).isBehindFromTheStart()).isTrue();
+    }
+
     private static Volume of(String kind, Member.Location... places) {
         return new Volume(
                 new VolumeId(1),

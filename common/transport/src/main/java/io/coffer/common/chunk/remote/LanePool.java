@@ -97,7 +97,9 @@ final class LanePool {
 
     private synchronized boolean adopt(long number, Lane lane) {
         opening--;
-        all.add(lane);
+        if (!lane.closed().isDone()) {
+            all.add(lane);
+        }
         giveBack(number, lane);
         return owner != 0;
     }

@@ -16,6 +16,7 @@ final class Dialogue {
     private final boolean json;
     private final Optional<Machine.Terminal> questions;
     private final ObjectNode document = JsonNodeFactory.instance.objectNode().put("changed", false);
+    private boolean hasChanged;
 
     /** @param questions empty if every question gets its default */
     Dialogue(PrintWriter out, boolean json, Optional<Machine.Terminal> questions) {
@@ -135,12 +136,13 @@ final class Dialogue {
 
     /** Announces a step that is about to change the host. */
     void change(String step) {
+        hasChanged = true;
         document.put("changed", true);
         say(step);
     }
 
     boolean hasChanged() {
-        return document.path("changed").asBoolean();
+        return hasChanged;
     }
 
     PrintWriter out() {

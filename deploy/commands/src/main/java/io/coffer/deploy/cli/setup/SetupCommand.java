@@ -71,6 +71,9 @@ public final class SetupCommand extends HostCommand {
     /** The addresses and the name that the operator has typed at the questions. */
     private SharedAddresses replied = SharedAddresses.NONE;
 
+    /** The line for further hosts, once the cluster is founded. */
+    private String joinLine = "";
+
     public SetupCommand() {
         this(Machine.local());
     }
@@ -238,6 +241,7 @@ public final class SetupCommand extends HostCommand {
             share(shared(answers), admin);
             String line = admin.post(CreatedToken.class, Map.of("role", "host"), "tokens")
                     .joinLine();
+            joinLine = line;
             dialogue.document().put("joinLine", line);
             // The key is shown after every step that can fail, because a repeated run would show another key.
             showRecoveryKey(admin, dialogue);
@@ -276,7 +280,7 @@ public final class SetupCommand extends HostCommand {
                     })
                     .execute("harden");
             dialogue.say("\nThe line for further hosts is still:\n\n"
-                    + dialogue.document().path("joinLine").asString());
+                    + joinLine);
         }
     }
 }

@@ -498,7 +498,8 @@ final class AdminCommandTest extends AdminCommandFixture {
         try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
                 try (Socket client = plain.accept()) {
-                    // Like a real server, it answers only a request. The JDK may take earlier bytes for a stale connection, and open another.
+                    // Like a real server, it answers only a request. The JDK may take earlier bytes for a stale
+                    // connection, and open another.
                     client.getInputStream().read();
                     client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.UTF_8));
                     client.getInputStream().transferTo(OutputStream.nullOutputStream());

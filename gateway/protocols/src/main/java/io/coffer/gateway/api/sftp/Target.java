@@ -80,7 +80,8 @@ final class Target {
             return response;
         });
         Folders folders = new Folders(login.clients().apply(noting), path.bucket());
-        boolean mayBeFolder = login.probe().mayBeFolder(login.dependencies().objects().list(), path);
+        boolean mayBeFolder =
+                login.probe().mayBeFolder(login.dependencies().objects().list(), path);
         FileEntry stored = (readable
                         ? folders.find(path.key(), mayBeFolder)
                         : folders.findName(path.key(), mayBeFolder))
@@ -90,7 +91,8 @@ final class Target {
                 login, stored == null || file == null ? stored : stored.at(FileTimes.of(file.version())), file, false);
         if (file != null) {
             try {
-                target.begun.addAll(login.dependencies().objects().replacements().of(file.bucket(), path.key()));
+                target.begun.addAll(
+                        login.dependencies().objects().replacements().of(file.bucket(), path.key()));
             } catch (RequestException e) {
                 throw failed(e);
             }

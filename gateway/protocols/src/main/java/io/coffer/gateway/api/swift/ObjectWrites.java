@@ -163,7 +163,9 @@ final class ObjectWrites {
         call.reply(
                 201,
                 headers.add("Etag", etag)
-                        .add("Last-Modified", Texts.date(call.dependencies.clock().millis()))
+                        .add(
+                                "Last-Modified",
+                                Texts.date(call.dependencies.clock().millis()))
                         .build());
     }
 

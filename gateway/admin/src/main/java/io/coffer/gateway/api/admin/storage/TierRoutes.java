@@ -107,7 +107,11 @@ public final class TierRoutes {
             @Meaning("The restores in progress.") long restores) {}
 
     private TierRoutes(
-            AdminDependencies dependencies, AdminScopeCheck reach, Remotes remotes, Replications replications, Tiers tiers) {
+            AdminDependencies dependencies,
+            AdminScopeCheck reach,
+            Remotes remotes,
+            Replications replications,
+            Tiers tiers) {
         this.metadata = dependencies.metadata();
         this.tiers = tiers;
         this.remotes = remotes;
@@ -117,7 +121,11 @@ public final class TierRoutes {
     }
 
     public static List<Route> of(
-            AdminDependencies dependencies, AdminScopeCheck reach, Remotes remotes, Replications replications, Tiers tiers) {
+            AdminDependencies dependencies,
+            AdminScopeCheck reach,
+            Remotes remotes,
+            Replications replications,
+            Tiers tiers) {
         TierRoutes routes = new TierRoutes(dependencies, reach, remotes, replications, tiers);
         return List.of(
                 Route.route("ListTiers", "GET tiers", Access.READ_ONLY, "Lists the defined storage classes.")
