@@ -66,13 +66,12 @@ public final class EventLoops {
         return server.bossEventLoopGroup(group).workerEventLoopGroup(group).channelType(transport.server());
     }
 
-    /** Closes channels of these loops, and waits a few seconds at most until their handlers have been told. */
+    /** Closes channels of these loops, and waits a few seconds at most until their handlers have been notified. */
     public void close(ChannelGroup channels) {
         channels.close().awaitUninterruptibly(CLOSE_MILLIS);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS);
         for (EventExecutor loop : group) {
-            // The task that closes a channel queues another one for the handlers, so it takes two turns to be behind
-            // both.
+            // Closing a channel queues a second task that notifies its handlers, so wait for two tasks in turn.
             for (int turn = 0; turn < 2; turn++) {
                 loop.submit(() -> {}).awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             }

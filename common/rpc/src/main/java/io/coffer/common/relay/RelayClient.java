@@ -47,7 +47,7 @@ public final class RelayClient implements Relay {
     /** A stream is replaced at this age, because an idle one does not notice that its server has gone. */
     private static final Duration RENEWAL = Duration.ofSeconds(20);
 
-    /** After these, another metaserver may still pass the question on. */
+    /** The status codes after which another metaserver may still be able to pass the question on. */
     private static final Set<Status.Code> TRY_ANOTHER = Set.of(Status.Code.NOT_FOUND, Status.Code.UNAVAILABLE);
 
     private final NodeId self;

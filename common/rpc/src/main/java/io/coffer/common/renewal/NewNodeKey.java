@@ -81,7 +81,7 @@ public final class NewNodeKey {
         }
     }
 
-    /** The text by which the driver and the operator tell keys apart. */
+    /** Returns the short hash by which the driver and the operator identify a key. */
     public static String fingerprint(PublicKey key) {
         return HexFormat.of().formatHex(Invitation.sha256(key.getEncoded()), 0, FINGERPRINT_BYTES);
     }

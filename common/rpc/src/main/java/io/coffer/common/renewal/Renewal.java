@@ -118,7 +118,7 @@ public record Renewal(
         return step == RenewalStep.PREPARED ? !problem.isEmpty() : step != RenewalStep.DONE;
     }
 
-    /** Whether it will never go on, so that only a new renewal helps. */
+    /** Whether this renewal has failed permanently, so that a new renewal must be started. */
     public boolean hasFailed() {
         return problem.startsWith(FAILED);
     }
@@ -181,7 +181,10 @@ public record Renewal(
         return message.build();
     }
 
-    /** An intruder must not be able to prevent the next renewal with a value that cannot be read. */
+    /**
+     * Decodes a stored renewal; empty if it is malformed, so that an intruder cannot block the next renewal by storing
+     * an unreadable value.
+     */
     public static Optional<Renewal> decodeIfIntact(ByteBuffer bytes) {
         try {
             return Optional.of(decode(bytes));

@@ -42,7 +42,10 @@ public final class RenewalFollower {
     private final Duties duties;
     private final Signal woken = new Signal();
 
-    /** An idle node does not read the stored renewal, which a metaserver of release 0.5.0 would refuse. */
+    /**
+     * Whether a call of {@link #wake} is still to be handled. An idle node does not read the stored renewal, because a
+     * metaserver of release 0.5.0 would refuse that query.
+     */
     private volatile boolean isWanted;
 
     private Duration pause = IDLE;
@@ -86,7 +89,7 @@ public final class RenewalFollower {
                 .abandonedAfter(Duration.ofSeconds(1));
     }
 
-    /** Any thread may call it. */
+    /** Makes this node check for a renewal step. Any thread may call it. */
     public void wake() {
         isWanted = true;
         woken.raise();

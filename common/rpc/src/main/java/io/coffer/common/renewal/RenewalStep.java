@@ -22,7 +22,7 @@ public enum RenewalStep {
         this.words = words;
     }
 
-    /** A phrase that can follow "to". */
+    /** Describes the step with a verb phrase that can follow the word "to" in a message. */
     public String words() {
         return words;
     }

@@ -14,11 +14,17 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** The JDK's check of chains, with given authorities for its only anchors, at a time of day that isn't its own. */
+/**
+ * Builds the JDK's certificate chain check with the given authorities as its only trust anchors, and with a given time
+ * in place of the system clock.
+ */
 final class AnchoredTrust {
     private AnchoredTrust() {}
 
-    /** For one handshake: connections last, so that there are few. */
+    /**
+     * Builds a trust manager for one handshake. That is affordable because connections are long-lived and handshakes
+     * are rare.
+     */
     static X509ExtendedTrustManager of(List<X509Certificate> authorities, Instant when) {
         try {
             KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());

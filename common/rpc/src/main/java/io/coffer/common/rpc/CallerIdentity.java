@@ -23,8 +23,8 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows who calls a gRPC server, and turns away those without a certificate, except from the services that are open to them.
- * {@link ClusterTls} has checked the certificate. Thread-safe.
+ * Identifies the caller of a gRPC server, and rejects callers without a certificate unless the service is open to them.
+ * {@link ClusterTls} has already checked the certificate. Thread-safe.
  */
 public final class CallerIdentity implements ServerInterceptor {
     private static final Context.Key<PeerIdentity> CALLER = Context.key("coffer-caller");
@@ -74,7 +74,7 @@ public final class CallerIdentity implements ServerInterceptor {
     }
 
     /**
-     * The same as {@link #current}, for what only some roles may do.
+     * Like {@link #current}, but requires the caller to have one of these roles.
      *
      * @throws StatusRuntimeException UNAUTHENTICATED, or PERMISSION_DENIED for another role
      */

@@ -38,8 +38,9 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * The cluster's own authority: who it gives a certificate is a node of the cluster, and nobody else is. Its key is the most precious
- * secret of a cluster; whoever stores {@link #encode} seals it. Thread-safe.
+ * The cluster's own certificate authority. Exactly the holders of its node certificates are nodes of the cluster. Its
+ * key is the cluster's most sensitive secret, so the result of {@link #encode} must be sealed before it is stored.
+ * Thread-safe.
  */
 public final class CertificateAuthority {
     /** How long a node's certificate lasts. */
@@ -49,16 +50,16 @@ public final class CertificateAuthority {
     public static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
 
     /**
-     * How much earlier than its making a certificate is valid: so far may a node's clock be behind. That protects from nothing, as a
-     * certificate can't be used before it is made. More than a node's life, by which {@link NodeIdentity#life} tells it from {@link
-     * #ONCE_BACKDATED}.
+     * How long before its issue a certificate becomes valid, and thus how far a node's clock may be behind. A later
+     * start would add no security, because a certificate cannot be used before it exists. The value exceeds
+     * {@link #NODE_LIFE}, so that {@link NodeIdentity#life} can distinguish it from {@link #ONCE_BACKDATED}.
      */
     static final Duration BACKDATED = Duration.ofDays(366);
 
     /** The backdating of the earliest certificates. */
     static final Duration ONCE_BACKDATED = Duration.ofDays(1);
 
-    /** Names and addresses in one certificate: far more than a node has. */
+    /** The most names and addresses in one certificate, which is far more than a node has. */
     public static final int MAX_HOSTS = 32;
 
     static final String SIGNATURE = "SHA256withECDSA";
@@ -83,7 +84,7 @@ public final class CertificateAuthority {
         this.random = random;
     }
 
-    /** A new one. */
+    /** Creates a new authority with a new key. */
     public static CertificateAuthority make(ClusterId cluster, Instant now, SecureRandom random) {
         try {
             KeyPair keys = newKeys(random);
@@ -177,8 +178,9 @@ public final class CertificateAuthority {
     }
 
     /**
-     * The same for a node that has one: valid from then on that the old one was, too. Whoever decides alone that the old one has expired may
-     * have a clock that is years ahead, and others must go on to trust him.
+     * Issues a replacement for a node's certificate, whose validity begins no later than that of the old certificate. A
+     * node that decides alone that its certificate has expired may have a clock that is years ahead, and the other
+     * nodes must still trust it.
      */
     X509Certificate reissue(PublicKey owner, NodeIdentity old, List<String> hosts, Instant now, Duration life)
             throws CertificateException {
@@ -217,7 +219,7 @@ public final class CertificateAuthority {
         return issueShared(hosts, now, AUTHORITY_LIFE.multipliedBy(2));
     }
 
-    /** The same for a certificate that ends after this time at the latest. */
+    /** Issues a shared certificate that expires after {@code life}, or with this authority if that is earlier. */
     public byte[] issueShared(List<String> hosts, Instant now, Duration life)
             throws GeneralSecurityException, IOException {
         Instant end = Collections.min(
@@ -252,7 +254,10 @@ public final class CertificateAuthority {
         return Pem.decode(shared).certificates().getFirst();
     }
 
-    /** Whether an authority has signed a certificate. The issuer's name does not tell, because all authorities of a cluster have the same. */
+    /**
+     * Whether an authority has signed a certificate. The issuer's name is not enough, because all authorities of a
+     * cluster have the same name.
+     */
     public static boolean isSigned(X509Certificate issued, X509Certificate authority) {
         try {
             issued.verify(authority.getPublicKey());
@@ -277,7 +282,8 @@ public final class CertificateAuthority {
         builder.addExtension(Extension.subjectAlternativeName, subject.getRDNs().length == 0, names);
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
         builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-        // It names only the key, so that an intermediate certificate with that key can stand for the authority.
+        // The extension names only the key, so that an intermediate certificate with that key can stand for the
+        // authority.
         builder.addExtension(
                 Extension.authorityKeyIdentifier,
                 false,

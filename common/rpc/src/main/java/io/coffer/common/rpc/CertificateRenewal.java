@@ -28,24 +28,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds this node's identity and renews it, each time with a new key: after two thirds of its life, a little earlier by chance so that
- * nodes that joined together don't all come at once; and at once if the certificate doesn't name where others reach the node by now. A
- * failed renewal is tried again until the certificate has expired; from then on only a token helps, or the authority itself. Thread-safe;
- * each check has a thread of its own.
+ * Holds this node's identity and renews it, each time with a new key. A renewal is due after two thirds of the
+ * certificate's lifetime, less a random jitter so that nodes that joined together do not all renew at once. It is due
+ * immediately if the certificate lacks a host at which other nodes now reach this node. A failed renewal is retried
+ * until the certificate expires; after that, the node needs a join token or direct access to the authority.
+ * Thread-safe; each check runs on its own thread.
  */
 public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
 
-    /** Checks per life: a hundred days' certificate is looked at daily, and never less often than {@link #LONGEST_PAUSE}. */
+    /** The number of renewal checks in a certificate's lifetime. The interval is at most {@link #LONGEST_PAUSE}. */
     private static final int CHECKS = 100;
 
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(200);
 
-    /** Between attempts while others can't trust this node where it is. */
+    /** The pause between renewal attempts while the certificate lacks one of this node's hosts. */
     private static final Duration URGENT_PAUSE = Duration.ofSeconds(5);
 
-    /** The part of a life by which chance may move a renewal. */
+    /** The random jitter of a renewal is at most the certificate's lifetime divided by this number. */
     private static final int JITTER_PART = 20;
 
     private final FileSystem keys;
@@ -73,8 +74,8 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
     /**
      * @param keys where {@code identity} is kept
      * @param hosts names and addresses at which others reach this node
-     * @param metaservers those that are known, asked in turn
-     * @param clock the cluster's, where that is known
+     * @param metaservers the known metaservers, which are asked in turn
+     * @param clock the cluster's clock, if it is known
      */
     public CertificateRenewal(
             NodeIdentity identity,
@@ -122,7 +123,7 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
         return current.due();
     }
 
-    /** Starts to look, from time to time, whether it is time. */
+    /** Starts the periodic check of whether a renewal is due. */
     public void start() {
         beginCheck();
     }
@@ -154,16 +155,16 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
         return Duration.ofMillis(now.urgent() ? Math.min(usual, URGENT_PAUSE.toMillis()) : usual);
     }
 
-    /** Whether nobody trusts the certificate any more. */
+    /** Whether the certificate has expired. */
     public boolean isExpired() {
         return !clock.now().isBefore(get().expires());
     }
 
     /**
-     * Has the authority itself renew the identity if others don't trust it: it has expired, or doesn't name this node's hosts. For a
-     * metaserver, which may be the first one to start, and has the authority in its own store.
+     * Renews the identity directly with the authority if the certificate has expired or lacks one of this node's hosts.
+     * A metaserver needs this, because it may be the first node to start; it has the authority in its own store.
      *
-     * @throws IOException if the new one can't be made or kept; the old one stays
+     * @throws IOException if the new identity cannot be issued or saved; the old identity stays in use
      */
     public synchronized void renewBy(CertificateAuthority authority, Duration life) throws IOException {
         Current old = current;
@@ -196,7 +197,7 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
         }
     }
 
-    /** Takes another identity of the same node, and keeps it. */
+    /** Saves another identity of the same node, and starts to use it. */
     public synchronized void replace(NodeIdentity renewed) throws IOException {
         if (!renewed.self().equals(get().self())) {
             throw new IOException("the new certificate is of " + renewed.self());
@@ -211,10 +212,10 @@ public final class CertificateRenewal implements Supplier<NodeIdentity>, Closeab
     }
 
     /**
-     * Renews the identity if it is time.
+     * Renews the identity if a renewal is due.
      *
      * @return whether it was renewed
-     * @throws IOException if the new one can't be kept; the old one stays
+     * @throws IOException if the new identity cannot be saved; the old identity stays in use
      */
     public boolean renewIfDue() throws IOException {
         Current old = current;

@@ -19,14 +19,20 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/** PKCS#10 requests: a public key, signed with its private one to prove that the sender has that. */
+/**
+ * Builds and reads PKCS#10 requests. A request holds a public key, and its signature proves that the sender has the
+ * private key.
+ */
 public final class CertificateRequest {
-    /** Bytes of a request: ours have a third of a kilobyte. */
+    /** The size limit of a request. Coffer's own requests have about a third of a kilobyte. */
     public static final int MAX_BYTES = 4096;
 
     private CertificateRequest() {}
 
-    /** A request for this pair's public key, in DER. The node is named for its maker, who keeps the request; issuers go by other means. */
+    /**
+     * Builds a request for this pair's public key, in DER. Its subject is the node's id, which only the requester reads
+     * back from its saved request; the issuer identifies the node by other means.
+     */
     public static byte[] make(KeyPair keys, NodeId node) {
         try {
             return new JcaPKCS10CertificationRequestBuilder(new X500Name("CN=" + node), keys.getPublic())
@@ -37,7 +43,7 @@ public final class CertificateRequest {
         }
     }
 
-    /** Whose request it is, if {@link #make} made it. */
+    /** Returns the node id in the subject of a request that {@link #make} has built. */
     static NodeId node(byte[] request) throws CertificateException {
         try {
             RDN[] names =
@@ -72,7 +78,7 @@ public final class CertificateRequest {
                 | OperatorCreationException
                 | PKCSException
                 | RuntimeException e) {
-            // The parser throws whatever it stumbles over.
+            // The parser throws various unchecked exceptions for malformed input.
             throw e instanceof CertificateException known ? known : new CertificateException("not a request", e);
         }
     }

@@ -67,7 +67,7 @@ public final class ClusterTls {
         this.keys = new IdentityKeys(identity);
     }
 
-    /** The same with another test for removed nodes. Both have the same connections. */
+    /** Returns a copy with another test for removed nodes. The copy shares this instance's connections. */
     public ClusterTls refusing(Predicate<NodeId> removedNodes) {
         return new ClusterTls(identity, removedNodes, clock, connections);
     }
@@ -102,7 +102,7 @@ public final class ClusterTls {
         return new GrpcTls(() -> connections.add(peers), trust -> grpcClient(keys, trust)).forChannel();
     }
 
-    /** For a caller that is no node yet. */
+    /** Returns the channel credentials for a caller that has not joined the cluster yet. */
     static ChannelCredentials channel(@Nullable X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
         return NettySslContextChannelCredentials.create(grpcClient(keys, trust));
     }

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Trusts nodes of this cluster that have one of some roles: the chain ends in the cluster's authority, is valid now by the cluster's time, and for a server
- * holds the host that was called (which the JDK checks, as for any HTTPS server); and its URI names a node of the cluster that wasn't removed.
+ * Trusts the nodes of this cluster that have one of the given roles. A peer's chain must end in the cluster's authority
+ * and be valid at the cluster's current time, and its URI must name a node of the cluster that has not been removed. A
+ * server's certificate must also name the host that was called, which the JDK checks as for any HTTPS server.
  * Thread-safe.
  */
 final class ClusterTrust extends X509ExtendedTrustManager {
@@ -54,7 +55,7 @@ final class ClusterTrust extends X509ExtendedTrustManager {
         this.clock = clock;
     }
 
-    /** The same trust, which hands over a peer's certificate before it reads the trusted authorities. */
+    /** Returns a copy that passes each peer's certificate to the listener before it reads the trusted authorities. */
     ClusterTrust reportingTo(Consumer<X509Certificate> listener) {
         return new ClusterTrust(identity, roles, removed, clock, saidMillis, listener);
     }
@@ -75,7 +76,10 @@ final class ClusterTrust extends X509ExtendedTrustManager {
         }
     }
 
-    /** The library that asks tells nobody why a handshake failed, and here a person must act. */
+    /**
+     * Logs a failed certificate check, at a limited rate. The TLS library does not report why a handshake failed, and
+     * an operator must act on it.
+     */
     private void say(CertificateException why) {
         long now = clock.millis();
         long last = saidMillis.get();
@@ -125,7 +129,7 @@ final class ClusterTrust extends X509ExtendedTrustManager {
         checkNode(chain);
     }
 
-    /** Without an engine nobody could know which host was called. */
+    /** Always refuses, because the host that was called cannot be checked without an {@code SSLEngine}. */
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         throw new CertificateException("no connection");
@@ -136,7 +140,10 @@ final class ClusterTrust extends X509ExtendedTrustManager {
         throw new CertificateException("no connection");
     }
 
-    /** None, so that a server doesn't list them to every caller: nodes have one certificate. */
+    /**
+     * Returns no issuers, so that a server does not list them to every caller. A node has only one certificate to
+     * choose from.
+     */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return NONE.clone();

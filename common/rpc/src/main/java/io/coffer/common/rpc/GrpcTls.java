@@ -86,7 +86,7 @@ final class GrpcTls {
             SslContext tls = contexts.apply(connection.trustManager());
             channel.closeFuture().addListener(_ -> ReferenceCountUtil.release(tls));
             if (tls.isClient()) {
-                // Calls are repeated and lasting streams opened again, so it need not wait for them.
+                // Calls are retried and long-lived streams are reopened, so the connection can close at once.
                 connection.retireBy(connection::cut);
             }
             InternalProtocolNegotiator.ProtocolNegotiator negotiator = negotiators.apply(tls);

@@ -12,6 +12,6 @@ import java.util.List;
 public record HostPast(List<NodeId> formerNodes, List<NodeId> members) {
     public static final HostPast NONE = new HostPast(List.of(), List.of());
 
-    /** More disks than this are in no host. */
+    /** The upper limit on the number of disks in one host. */
     public static final int MAX_DISKS = 1000;
 }

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class IdentityKeys extends X509ExtendedKeyManager {
     private static final String KEY_TYPE = "EC";
 
-    /** Identities that handshakes under way may still ask for: renewals are months apart. */
+    /**
+     * The number of recent identities that are kept for handshakes in progress. A few suffice, because renewals are
+     * months apart.
+     */
     private static final int REMEMBERED = 3;
 
     private final Supplier<NodeIdentity> identity;
@@ -51,7 +54,9 @@ final class IdentityKeys extends X509ExtendedKeyManager {
         return alias == null ? null : byAlias.get(alias);
     }
 
-    /** With the authority's own certificate, by whose fingerprint a node that joins knows it. */
+    /**
+     * Returns the chain followed by the authority's certificate, which a joining node recognises by its fingerprint.
+     */
     @Override
     public X509Certificate @Nullable [] getCertificateChain(@Nullable String alias) {
         NodeIdentity found = of(alias);

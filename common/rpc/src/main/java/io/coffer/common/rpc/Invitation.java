@@ -16,11 +16,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The text of a join token, {@code ID.SECRET.FINGERPRINT}, which an operator carries to a new node: with the secret the node shows the
- * cluster that it may join, by the fingerprint it knows the cluster before it says anything. It never shows its secret.
+ * A join token, {@code ID.SECRET.FINGERPRINT}, which an operator copies to a new node. The secret proves to the cluster
+ * that the node may join. The fingerprint lets the node verify the cluster before it sends anything. {@link #toString}
+ * never includes the secret.
  */
 public final class Invitation {
-    /** The id of the token that {@code coffer recover} prints. A restore deletes all earlier tokens, so it is free. */
+    /**
+     * The id of the token that {@code coffer recover} prints. A restore deletes all earlier tokens, so this id is
+     * unused.
+     */
     public static final String RECOVERY_ID = "000000000000";
 
     private static final int ID_BYTES = 6;
@@ -38,7 +42,7 @@ public final class Invitation {
         this.fingerprint = fingerprint;
     }
 
-    /** A new one into the cluster of this authority. */
+    /** Creates a token for the cluster of this authority. */
     public static Invitation make(X509Certificate authority, SecureRandom random) {
         byte[] id = new byte[ID_BYTES];
         byte[] secret = new byte[SECRET_BYTES];
@@ -55,7 +59,7 @@ public final class Invitation {
         return new Invitation(RECOVERY_ID, secret, fingerprint);
     }
 
-    /** A new one into the same cluster, for a host that exchanges this one. */
+    /** Creates a one-time token for the same cluster, which a host receives in exchange for this token. */
     Invitation forHost(String name, SecureRandom random) {
         byte[] own = new byte[SECRET_BYTES];
         random.nextBytes(own);
@@ -67,7 +71,7 @@ public final class Invitation {
         return HexFormat.of().formatHex(sha256(name.getBytes(StandardCharsets.UTF_8)), 0, ID_BYTES);
     }
 
-    /** @throws IllegalArgumentException if it is none; the message doesn't repeat it */
+    /** @throws IllegalArgumentException if the text is not a token; the message does not quote the text */
     public static Invitation parse(String text) {
         Matcher form = FORM.matcher(SecretText.strip(text));
         if (!form.matches()) {
@@ -82,7 +86,7 @@ public final class Invitation {
         return new Invitation(form.group(1), base64.decode(form.group(2)), base64.decode(form.group(3)));
     }
 
-    /** All of it, the secret too. */
+    /** Returns the whole token, including the secret. */
     public String text() {
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
         return id + "." + base64.encodeToString(secret) + "." + base64.encodeToString(fingerprint);
@@ -125,7 +129,7 @@ public final class Invitation {
         return sha256(secret);
     }
 
-    /** Whether this is the certificate of the authority that the fingerprint is of; takes constant time. */
+    /** Whether the token's fingerprint matches this authority's certificate. The comparison takes constant time. */
     public boolean isFrom(X509Certificate authority) {
         return MessageDigest.isEqual(fingerprint, fingerprint(authority));
     }
@@ -138,7 +142,7 @@ public final class Invitation {
         }
     }
 
-    /** SHA-256, as tokens and keys are compared by. */
+    /** Returns the SHA-256 hash, by which tokens and keys are compared. */
     public static byte[] sha256(byte[] bytes) {
         return ChecksumAlgorithm.SHA256.digest(bytes);
     }

@@ -12,8 +12,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trusts a metaserver of the cluster that an invitation is from, by the authority's certificate that it shows as the last of its
- * chain. For one connection attempt. Thread-safe.
+ * Trusts a metaserver whose chain ends with the authority's certificate that a join token's fingerprint names. An
+ * instance serves one connection attempt. Thread-safe.
  */
 final class InvitedTrust extends X509ExtendedTrustManager {
     private final Invitation invitation;
@@ -25,7 +25,10 @@ final class InvitedTrust extends X509ExtendedTrustManager {
         this.clock = clock;
     }
 
-    /** Why the server that was met isn't trusted; empty if it is, or none was met. Asking again won't help. */
+    /**
+     * Returns the reason why the server was not trusted, which a retry will not change. Empty if it was trusted or no
+     * server was reached.
+     */
     Optional<String> trouble() {
         return Optional.ofNullable(trouble);
     }

@@ -11,7 +11,7 @@ import java.util.List;
 final class IssuedChain {
     private IssuedChain() {}
 
-    /** The identity that the chain makes of a key. */
+    /** Builds a node's identity from its private key and the issued chain. */
     static NodeIdentity identity(PrivateKey key, List<ByteString> chain, X509Certificate authority)
             throws CertificateException {
         List<X509Certificate> certificates = new ArrayList<>();

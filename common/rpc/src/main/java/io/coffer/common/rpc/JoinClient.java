@@ -70,7 +70,7 @@ public final class JoinClient {
         return found.filter(identity -> identity.expires().isAfter(clock.now()));
     }
 
-    /** Makes the next join that of a node which the cluster knows already. */
+    /** Makes the next join use the id of a node that the cluster already knows. */
     public static void succeed(FileSystem keys, NodeId former, SecureRandom random) throws IOException {
         keys.createDirectories("");
         PendingJoin.forget(keys);
@@ -78,9 +78,10 @@ public final class JoinClient {
     }
 
     /**
-     * Joins, or does nothing when that was done before. A node whose certificate has expired joins again as the one it was.
+     * Joins, or does nothing when that was done before. A node whose certificate has expired joins again under its
+     * former id.
      *
-     * @param metaservers any that are known, asked in turn
+     * @param metaservers the known metaservers, which are asked in turn
      * @param patience how long to go on asking while none answers
      * @throws JoinException if the cluster refused, or none answered in time
      */
@@ -198,7 +199,10 @@ public final class JoinClient {
         return new JoinException("could not join at " + metaserver + ": " + why, e);
     }
 
-    /** The identity is saved last, because it says that the rest is there. */
+    /**
+     * Saves the result of a join. The identity is saved last, because its presence means that the other files are
+     * complete.
+     */
     private NodeIdentity keep(Admitted admitted) throws IOException {
         RenewalFiles.destroy(keys);
         if (admitted.clusterKey.isPresent()) {

@@ -17,7 +17,7 @@ public record JoinLine(List<HostPort> metaservers, Invitation token) {
     /**
      * Reads a line, with or without the name of the command.
      *
-     * @throws IllegalArgumentException if it is none; the message never repeats the token
+     * @throws IllegalArgumentException if the text is not a join line; the message never repeats the token
      */
     public static JoinLine parse(String text) {
         String[] words =

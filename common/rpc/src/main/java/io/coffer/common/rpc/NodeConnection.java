@@ -15,8 +15,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TLS connection of this node, from before its handshake until its socket is closed. Its transport tells it how to close that socket, and gives it
- * a TLS context of its own, because a session that is resumed from a shared context skips the check of the certificate. Thread-safe.
+ * One TLS connection of this node, from before its handshake until its socket is closed. Its transport registers the
+ * action that closes the socket, and gives the connection a TLS context of its own, because a session that is resumed
+ * from a shared context skips the check of the certificate. Thread-safe.
  */
 public final class NodeConnection {
     private static final AttributeKey<NodeConnection> OF_CHANNEL = AttributeKey.valueOf(NodeConnection.class, "own");
@@ -78,13 +79,15 @@ public final class NodeConnection {
         carriedBy(() -> closeAtOnce(channel), closed);
     }
 
-    /** Passes over the handlers, because those of HTTP/2 and TLS would wait for the peer. */
+    /**
+     * Closes a channel without going through its handlers, because the HTTP/2 and TLS handlers would wait for the peer.
+     */
     private static void closeAtOnce(Channel channel) {
         ChannelHandlerContext first = channel.pipeline().firstContext();
         (first == null ? channel : first).close();
     }
 
-    /** Counts bytes of either direction, and retires the connection when that has worn its keys. */
+    /** Counts the bytes of both directions, and retires the connection when they reach {@link #WORN_BYTES}. */
     public void carried(long bytes) {
         long total = carried.addAndGet(bytes);
         Runnable action = retirement;

@@ -23,7 +23,7 @@ import org.bouncycastle.util.IPAddress;
 
 /**
  * A node's key and certificate chain, and the authority by which it verifies other nodes. Kept in one file, so that key
- * and certificate are always each other's: {@code docs/internals/formats/node-identity.md}.
+ * and certificate always match: {@code docs/internals/formats/node-identity.md}.
  *
  * @param chain its certificate, then those between it and the authority (none so far)
  * @param authority the certificate that every node's chain must end in
@@ -54,9 +54,10 @@ public record NodeIdentity(
     }
 
     /**
-     * An identity out of its parts.
+     * Builds an identity from a key, its chain and the authority.
      *
-     * @throws CertificateException unless the key is the certificate's, and the authority issued that to a node
+     * @throws CertificateException unless the key matches the certificate, and the authority has issued the certificate
+     *     to a node
      */
     public static NodeIdentity of(PrivateKey key, List<X509Certificate> chain, X509Certificate authority)
             throws CertificateException {
@@ -139,7 +140,7 @@ public record NodeIdentity(
         }
     }
 
-    /** Puts it in the place of what is there; durable when this returns. */
+    /** Replaces the saved identity with this identity. The change is durable when this returns. */
     public void save(FileSystem directory) throws IOException {
         List<X509Certificate> certificates = new ArrayList<>(chain);
         certificates.add(authority);
@@ -162,12 +163,12 @@ public record NodeIdentity(
         return chain.getFirst();
     }
 
-    /** From when nobody takes it any more. */
+    /** Returns the time at which the certificate expires. */
     public Instant expires() {
         return certificate().getNotAfter().toInstant();
     }
 
-    /** Whether its certificate names all these hosts, so that callers who look for it there trust it. */
+    /** Whether its certificate names all these hosts, so that callers who connect to any of them trust this node. */
     public boolean names(List<String> hosts) throws CertificateException {
         Collection<List<?>> names = certificate().getSubjectAlternativeNames();
         for (String host : hosts) {
@@ -186,7 +187,7 @@ public record NodeIdentity(
         return name.get(0) instanceof Integer kind && (kind == DNS_NAME || kind == ADDRESS);
     }
 
-    /** An address has several texts. */
+    /** Compares two hosts. IP addresses are compared by value, because an address has several spellings. */
     private static boolean same(String one, String other) {
         try {
             return IPAddress.isValid(one) && IPAddress.isValid(other)
@@ -197,13 +198,13 @@ public record NodeIdentity(
         }
     }
 
-    /** How long it was issued for. */
+    /** Returns the lifetime for which the certificate was issued, without its backdating. */
     public Duration life() {
         Duration valid = Duration.between(certificate().getNotBefore().toInstant(), expires());
         if (valid.compareTo(CertificateAuthority.BACKDATED) <= 0) {
             return valid.minus(CertificateAuthority.ONCE_BACKDATED);
         }
-        // One that was issued in the place of an expired one is valid from when that was.
+        // A replacement for an expired certificate keeps the old start date, so the result is capped.
         Duration life = valid.minus(CertificateAuthority.BACKDATED);
         return life.compareTo(CertificateAuthority.NODE_LIFE) < 0 ? life : CertificateAuthority.NODE_LIFE;
     }

@@ -19,7 +19,7 @@ public record PeerIdentity(ClusterId cluster, Node.Role role, NodeId node) {
     private static final Pattern FORM = Pattern.compile("coffer:([0-9a-f-]{36})/([a-z]+)/([0-9a-f-]{36})");
 
     /**
-     * Reads a certificate; whether it can be trusted is for others to know.
+     * Reads the identity in a certificate, without checking whether the certificate is trusted.
      *
      * @throws CertificateException if it names no node, or more than one
      */
@@ -45,7 +45,7 @@ public record PeerIdentity(ClusterId cluster, Node.Role role, NodeId node) {
     /**
      * The identity of a TLS session's peer.
      *
-     * @throws CertificateException if that is nobody who names a node
+     * @throws CertificateException if the peer has no certificate, or its certificate names no node
      */
     public static PeerIdentity of(SSLSession session) throws CertificateException {
         try {

@@ -24,7 +24,7 @@ import org.bouncycastle.util.io.pem.PemWriter;
  * @param requests PKCS#10 in DER
  */
 public record Pem(List<PrivateKey> keys, List<byte[]> requests, List<X509Certificate> certificates) {
-    /** A key and a few certificates of a kilobyte or so each: far below. */
+    /** The size limit of a PEM text. A key and a few certificates of about a kilobyte each stay far below it. */
     static final int MAX_BYTES = 64 << 10;
 
     private static final String KEY = "PRIVATE KEY";

@@ -5,9 +5,12 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 
-/** How a node is told that it was removed from the cluster, so that it can tell this refusal from all others and ends. */
+/**
+ * The gRPC error for a node that was removed from the cluster. The node distinguishes it from all other refusals, and
+ * shuts down.
+ */
 public final class Removal {
-    /** There, whatever its value, exactly if the caller was removed. */
+    /** The trailer that is present exactly if the caller was removed. Its value is ignored. */
     private static final Metadata.Key<String> MARK =
             Metadata.Key.of("coffer-removed", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -20,13 +23,13 @@ public final class Removal {
         call.close(Status.PERMISSION_DENIED.withDescription(text(caller)), trailers);
     }
 
-    /** Whether that is why a call failed. */
+    /** Whether a call failed because the caller was removed from the cluster. */
     public static boolean isCauseOf(Throwable failure) {
         Metadata trailers = Status.trailersFromThrowable(failure);
         return trailers != null && trailers.containsKey(MARK);
     }
 
-    /** For people. */
+    /** Returns the error message for an operator. */
     public static String text(NodeId node) {
         return "node " + node + " was removed from the cluster";
     }

@@ -16,7 +16,7 @@ public record ShortChannel(ManagedChannel channel) implements AutoCloseable {
     /** How long one call may take, the connection included: far above a change of leader. */
     public static final Duration DEADLINE = Duration.ofSeconds(15);
 
-    /** Bytes of an answer: certificates have a kilobyte each. */
+    /** The size limit of a response. Each certificate in it has about a kilobyte. */
     private static final int MAX_ANSWER_BYTES = 64 << 10;
 
     public static ShortChannel open(HostPort server, ChannelCredentials credentials) {

@@ -7,13 +7,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Whether a certificate is valid at the time that a process takes for right, which need not be its host's. */
+/** Checks a certificate's validity period against a given clock, which may differ from the host's clock. */
 final class Validity {
     private Validity() {}
 
     /**
-     * @return the time that was looked at
-     * @throws CertificateException for a certificate that isn't valid then; the message says how far the clocks are apart, if it is them
+     * @return the time at which the certificate was checked
+     * @throws CertificateException if the certificate is not valid at that time; the message says by how much the clock
+     *     would have to be wrong
      */
     static Instant check(X509Certificate certificate, WallClock clock) throws CertificateException {
         Instant now = clock.now();

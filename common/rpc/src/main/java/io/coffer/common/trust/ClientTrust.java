@@ -119,7 +119,10 @@ public record ClientTrust(
                 hasFormerKeys(key) ? nowMillis : keyMillis);
     }
 
-    /** The wish for a switch ends when an authority comes or goes. */
+    /**
+     * Returns a copy with these authorities. A pending request for a switch is cleared if an authority was added or
+     * removed.
+     */
     public ClientTrust with(List<ConstrainedAuthority> next) {
         boolean same = certificatesOf(next).equals(certificatesOf(authorities));
         return new ClientTrust(next, keepsCombined, switchWanted && same, keyPosition, keyMillis);

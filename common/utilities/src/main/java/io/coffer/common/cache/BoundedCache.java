@@ -71,7 +71,10 @@ public final class BoundedCache<K, V> {
             this.owner = owner;
         }
 
-        /** A use is dated when it is first noticed here. */
+        /**
+         * Returns how long the entry has been idle. Reads do not consult the clock, so a use gets its timestamp when
+         * this method first sees it.
+         */
         long idleNanos(long now) {
             if (used) {
                 used = false;

@@ -28,7 +28,7 @@ public final class BlockChecksums {
         return bytes == 0 ? 0 : blocksIn(offset + bytes) - Math.toIntExact(offset / BLOCK_SIZE);
     }
 
-    /** CRC32C of one whole block: what remains in the buffer, which is consumed. */
+    /** Returns the CRC32C of the buffer's remaining bytes as one block, and consumes them. */
     public static int ofBlock(ByteBuffer block) {
         if (block.remaining() > BLOCK_SIZE) {
             throw new IllegalArgumentException("block of " + block.remaining() + " bytes");
@@ -39,8 +39,8 @@ public final class BlockChecksums {
     }
 
     /**
-     * Compares what remains in the buffer, which starts at a block's start and is consumed, with the blocks' checksums from
-     * {@code firstBlock} on. All blocks but the last must be complete; the last is compared as it is.
+     * Consumes the buffer's remaining bytes, which begin at a block boundary, and compares them with the blocks'
+     * checksums from {@code firstBlock} on. All blocks but the last must be complete; the last is compared as it is.
      *
      * @return the number of the first block that differs, or -1
      */
@@ -60,7 +60,7 @@ public final class BlockChecksums {
         return mismatch;
     }
 
-    /** Takes what remains in the buffer and leaves its position at its limit. */
+    /** Adds the buffer's remaining bytes to the checksums, and leaves its position at its limit. */
     public void update(ByteBuffer data) {
         int limit = data.limit();
         while (data.position() < limit) {
@@ -89,7 +89,10 @@ public final class BlockChecksums {
         return (long) blocks * BLOCK_SIZE + inBlock;
     }
 
-    /** The checksums of all blocks since the last reset, the unfinished one as it is; more may be added afterwards. */
+    /**
+     * Returns the checksums of all blocks since the last reset, including an incomplete last block. More bytes may be
+     * added afterwards.
+     */
     public int[] result() {
         int[] result = Arrays.copyOf(finished, blocks + (inBlock > 0 ? 1 : 0));
         if (inBlock > 0) {

@@ -62,12 +62,15 @@ public enum ChecksumAlgorithm {
         return digestBytes;
     }
 
-    /** Whether a multipart object can have one over all its bytes; then {@link CrcCombine} makes it from the parts'. */
+    /**
+     * Whether a multipart object can have a checksum over all its bytes, which {@link CrcCombine} computes from the
+     * checksums of its parts.
+     */
     public boolean supportsFullObject() {
         return fullObject;
     }
 
-    /** Whether a multipart object can have one over its parts' checksums. */
+    /** Whether a multipart object can have a checksum over the checksums of its parts. */
     public boolean supportsComposite() {
         return composite;
     }
@@ -102,7 +105,7 @@ public enum ChecksumAlgorithm {
         return Base64.getEncoder().encodeToString(digest);
     }
 
-    /** The checksum of a header's value; empty when it isn't the base64 of as many bytes as there must be. */
+    /** Decodes the checksum in a header; empty if the value is not base64 or has the wrong length. */
     public Optional<byte[]> decode(String base64) {
         if (base64.length() != Math.ceilDiv(digestBytes, 3) * 4) {
             return Optional.empty();

@@ -2,10 +2,10 @@ package io.coffer.common.checksum;
 
 import java.nio.ByteBuffer;
 
-/** A checksum being computed. Used by one thread at a time; keeps no reference to what it is given. */
+/** A checksum being computed. Used by one thread at a time; it keeps no reference to its input. */
 public interface Checksummer {
 
-    /** Takes what remains in the buffer, heap or direct, and leaves its position at its limit. */
+    /** Adds the remaining bytes of a heap or direct buffer, and leaves its position at its limit. */
     void update(ByteBuffer data);
 
     void update(byte[] data, int offset, int length);
@@ -14,7 +14,7 @@ public interface Checksummer {
         update(data, 0, data.length);
     }
 
-    /** The checksum, most significant byte first, of all since the last reset; resets. */
+    /** Returns the checksum of all bytes since the last reset, most significant byte first, and resets. */
     byte[] digest();
 
     void reset();

@@ -22,7 +22,10 @@ final class Crc64Folding {
     /** Below this, the bytes that are left over cost more than folding gains. */
     static final int WORTHWHILE_BYTES = 8 * 1024;
 
-    /** Folded at a time. Together with the bytes before them they fit into a first-level cache. */
+    /**
+     * The number of bytes that are folded at a time. Together with the preceding {@link #REACH} bytes they fit into a
+     * first-level cache.
+     */
     static final int BLOCK_BYTES = 16 * 1024;
 
     /** How far the lower terms of the multiple are from its highest. {@link #fold} spells out the same numbers. */
@@ -52,7 +55,7 @@ final class Crc64Folding {
         return finish(data, end, to - end);
     }
 
-    /** Adds to each word of the block what the bytes before it have passed on. */
+    /** Adds to each word of the block, by exclusive-or, the words that lie {@link #DISTANCES} before it. */
     private static void fold(byte[] window, int end) {
         for (int at = REACH; at < end; at += Long.BYTES) {
             WORDS.set(
@@ -69,7 +72,10 @@ final class Crc64Folding {
         }
     }
 
-    /** The last bytes get what was passed on to them and pass on nothing. A word of zeros keeps them apart from those that were taken out. */
+    /**
+     * Folds the preceding bytes into the last bytes, which are not folded any further, and returns their CRC register.
+     * A word of zeros in the window separates the two.
+     */
     private long finish(ByteBuffer data, int from, int count) {
         int rest = REACH + Long.BYTES;
         WORDS.set(window, REACH, 0L);

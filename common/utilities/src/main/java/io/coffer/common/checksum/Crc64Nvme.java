@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 final class Crc64Nvme implements Checksummer {
     private static final long START = -1L;
 
-    /** Folding first has to get its memory, which a body of a few kilobytes does not repay. */
+    /**
+     * The least input for which the folding window is allocated. A body of a few kilobytes does not repay the
+     * allocation.
+     */
     private static final int MIN_BYTES_FOR_MEMORY = 32 * 1024;
 
     private long register = START;

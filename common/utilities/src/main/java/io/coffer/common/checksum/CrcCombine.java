@@ -1,9 +1,9 @@
 package io.coffer.common.checksum;
 
 /**
- * The CRC of two runs of bytes put together, from the CRC of each: what a multipart object's FULL_OBJECT checksum is made
- * of. Made for one length of the second run, in the logarithm of it in time; then a combination takes one multiplication,
- * however long the run. Immutable.
+ * Computes the CRC of two concatenated runs of bytes from the CRC of each, as a multipart object's FULL_OBJECT checksum
+ * requires. An instance is built for one length of the second run, in time logarithmic in that length. Each combination
+ * then takes one multiplication, however long the run. Immutable.
  *
  * <p>All three CRCs here are reflected and complement the register before and after, and then
  * {@code crc(a ++ b) = crc(a) * x^(8 * length(b)) + crc(b)} over GF(2) modulo the polynomial: the complements cancel.
@@ -54,7 +54,7 @@ public final class CrcCombine {
         return field.multiply(first, power) ^ second;
     }
 
-    /** The same on digests as {@link Checksummer#digest} returns them. */
+    /** Combines two digests in the form that {@link Checksummer#digest} returns. */
     public byte[] combine(byte[] first, byte[] second) {
         long combined = combine(number(first), number(second));
         byte[] digest = new byte[algorithm.digestBytes()];
@@ -99,7 +99,7 @@ public final class CrcCombine {
         long multiply(long a, long b) {
             long product = 0;
             long shifted = b;
-            // Without branches, which bits of a checksum would mispredict.
+            // The loop avoids branches, because the bits of a checksum are unpredictable.
             for (int i = bits - 1; i >= 0; i--) {
                 product ^= shifted & -(a >>> i & 1);
                 shifted = (shifted >>> 1) ^ (polynomial & -(shifted & 1));

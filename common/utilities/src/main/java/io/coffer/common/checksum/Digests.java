@@ -10,7 +10,7 @@ public enum Digests {
     SHA_256("SHA-256"),
     SHA_512("SHA-512");
 
-    /** Never fed, so that any thread can copy it. */
+    /** A digest that is never updated, so that any thread can copy it. */
     private final MessageDigest fresh;
 
     Digests(String algorithm) {

@@ -8,8 +8,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few threads that hash streams beside those who receive and store them, each with a ring buffer of its own. Nobody waits for one of them:
- * a stream that finds none idle hashes its bytes itself. Thread-safe.
+ * A few threads, each with its own ring buffer, that hash streams in parallel with the threads that receive and store
+ * them. A stream never waits for a hash thread: if none is idle, it hashes its bytes itself. Thread-safe.
  */
 final class HashThreads {
     /** How far a stream may be ahead of its hash: about what can be hashed while its last bytes are synced. */
@@ -22,7 +22,7 @@ final class HashThreads {
     private final int ringBytes;
     private final Executor executor;
 
-    /** Guarded by this, as is the next. */
+    /** The ring buffers that are not in use. Guarded by this, as is the next field. */
     private final Deque<byte[]> spareRings = new ArrayDeque<>();
 
     private int busy;

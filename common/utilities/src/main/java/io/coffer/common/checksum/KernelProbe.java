@@ -14,12 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a vector kernel is used. Until the JVM's second compiler is done with it, such a kernel is a hundred times slower than plain
- * code, and on a processor without the instructions it stays so. So a thread of its own runs it until it is clearly faster than the plain code
- * and gives the same result, or until a number of looks is used up.
+ * Decides whether a vector kernel is used. Until C2 has compiled it, such a kernel is a hundred times slower than plain
+ * code, and on a processor without the instructions it stays so. A background thread therefore runs the kernel until it
+ * is clearly faster than the plain code and gives the same result, or until the limit on trials is reached.
  *
- * <p>A probe and the compilation take seconds of processor time, so it starts only when the plain code has taken about as much. {@code server.options} has the kernels'
- * methods compiled early and ahead of all others; a new kernel needs its lines there.
+ * <p>A probe and the compilation take seconds of processor time, so the probe starts only when the plain code has taken
+ * about as much. {@code server.options} has the kernels' methods compiled early and ahead of all others; a new kernel
+ * needs its lines there.
  */
 public final class KernelProbe {
     private static final Logger LOG = LoggerFactory.getLogger(KernelProbe.class);
@@ -27,7 +28,10 @@ public final class KernelProbe {
     /** The plain code needs about a second for so many bytes. */
     static final long BYTES_BEFORE_PROBE = 512 << 20;
 
-    /** A kernel needs a small part of these looks to get compiled. They bound the processor time of one that cannot win. */
+    /**
+     * The most trials of a kernel, which bounds the processor time spent on a kernel that cannot win. A kernel is
+     * normally compiled after a small fraction of them.
+     */
     private static final int MAX_LOOKS = 1500;
 
     private static final int REFINING_LOOKS = 25;
@@ -38,7 +42,10 @@ public final class KernelProbe {
     /** A run that other threads interrupted looks slow, so a gain must show between the best of this many runs of each. */
     private static final int ROUNDS = 9;
 
-    /** Between looks. It must stay below 50 ms, after which the JVM drops a method that is not called from its compiler's queue. */
+    /**
+     * The pause between trials. It must stay below 50 ms, after which the JVM drops a method that is not being called
+     * from its compiler's queue.
+     */
     private static final long PAUSE_MILLIS = 20;
 
     /**

@@ -2,7 +2,7 @@ package io.coffer.common.checksum;
 
 import java.nio.ByteBuffer;
 
-/** MD5: no protection against anybody, but S3's ETag and Content-MD5. */
+/** Computes MD5, which S3 needs for the ETag and Content-MD5. It gives no protection against an attacker. */
 public final class Md5 {
     public static final int DIGEST_BYTES = 16;
 
@@ -10,16 +10,17 @@ public final class Md5 {
 
     private Md5() {}
 
-    /** For what is short, or alone. */
+    /** Returns a plain MD5, for short inputs or a single stream. */
     public static Checksummer newChecksummer() {
         return new JdkDigest(Digests.MD5);
     }
 
     /**
-     * For an object among others: from three to six at a time on, depending on the processor, they are hashed side by side, and many at a
-     * quarter of the cost. Best given what arrives as it arrives, some 64 KiB at a time.
+     * Returns an MD5 for an object that may be hashed while others are. From three to six concurrent streams on,
+     * depending on the processor, they are hashed together in vector lanes; with many streams that costs a quarter as
+     * much. Pass the bytes as they arrive, about 64 KiB at a time.
      *
-     * @param expectedBytes about how long it is; {@link Long#MAX_VALUE} when nobody knows
+     * @param expectedBytes the approximate length; {@link Long#MAX_VALUE} if it is unknown
      */
     public static Md5Stream newStream(long expectedBytes) {
         return LANES.newStream(expectedBytes);

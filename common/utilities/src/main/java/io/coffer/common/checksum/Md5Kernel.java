@@ -10,13 +10,14 @@ import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
- * MD5's compression of sixteen streams at once, one in each lane of a vector of ints. MD5 can't be made faster within one
- * stream, because each step waits for the one before; sixteen wait together.
+ * MD5's compression of sixteen streams at once, one in each lane of a vector of ints. MD5 can't be made faster within
+ * one stream, because each step depends on the previous step, but sixteen streams can take their steps together.
  *
- * <p><b>How it must be written.</b> Four methods of sixteen steps, each too large to be inlined into the others: C2 doesn't
- * compile all 64 steps in one method well (0.1 GB/s). The species is a constant. In each step what depends on the step before
- * is added last. Words are brought into lane order for several blocks at a time, by plain loads and stores. Each of the four
- * has its own loop over the lanes, because a busy JVM does not profile a method without a loop until its compiler's queue is empty.
+ * <p><b>How it must be written.</b> Four methods of sixteen steps, each too large to be inlined into the others: C2
+ * doesn't compile all 64 steps in one method well (0.1 GB/s). The species is a constant. In each step, the term that
+ * depends on the previous step is added last. Words are brought into lane order for several blocks at a time, by plain
+ * loads and stores. Each of the four has its own loop over the lanes, because a busy JVM does not profile a method
+ * without a loop until its compiler's queue is empty.
  *
  * <p>Used by one thread at a time.
  */

@@ -24,7 +24,7 @@ final class Md5LaneStream implements Md5Stream {
     boolean running;
     boolean broken;
 
-    // The owner's.
+    // Only the thread that owns the stream uses these fields.
     private final Md5Lanes lanes;
     private byte @Nullable [] filling;
     private int filled;

@@ -13,39 +13,50 @@ import java.util.function.LongToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes the streams of one process side by side. There are no threads of its own and no hand-offs: a stream copies what it is
- * given into chunks; whoever completes a sixteenth stream's chunk, has no room left, or needs its digest, takes up to sixteen
- * streams' oldest chunks and compresses them all, its own or not. So the busier the process is, the fuller the lanes.
+ * Hashes the streams of one process side by side. It has no threads of its own. Each stream copies its input into
+ * chunks. A caller runs a batch when sixteen streams have a chunk ready, when its stream has no room left, or when it
+ * needs its digest. A batch compresses the oldest chunks of up to sixteen streams, which need not include the caller's.
+ * So the busier the process is, the fuller the lanes.
  *
- * <p>{@code lock} guards which streams are ready and which chunks they have. A stream that is {@code running} is in exactly one
- * thread's batch; that thread alone touches its MD5 state, and the lock hands the state on.
+ * <p>{@code lock} guards which streams are ready and which chunks they have. A stream that is {@code running} is in
+ * exactly one thread's batch; that thread alone touches its MD5 state, and the lock hands the state on.
  */
 final class Md5Lanes {
-    /** Sixteen of these are one batch: 110 microseconds of work. A multiple of what the kernel works in. */
+    /**
+     * The size of a chunk, which is a multiple of {@link Md5Kernel#STEP_BYTES}. A batch of sixteen chunks takes 110
+     * microseconds.
+     */
     static final int CHUNK_BYTES = 32 * 1024;
 
     /**
-     * With more chunks waiting than this, a stream starts a batch, unless one is under way or few would take part; with twice as
-     * many, it goes no further. The longer it waits the more others come by meanwhile, above all when a caller brings a lot at a time.
+     * A stream with more pending chunks than this starts a batch, unless a batch is running or too few streams are
+     * ready. With twice as many, it blocks. A higher limit lets more streams join a batch, especially when callers pass
+     * a lot of data at a time.
      */
     private static final int MANY_PENDING = 16;
 
-    /** Many streams fill the lanes without waiting so long: each waits with its share of this, or what it gets at a time. */
+    /**
+     * The pending chunks of all streams together. Many streams fill the lanes sooner, so {@link #MANY_PENDING} is
+     * lowered to a stream's share of this number, but not below the chunks that it receives in one call.
+     */
     private static final int MANY_PENDING_OF_ALL = 256;
 
-    /** Bounds the memory, to 80 MiB if all of them get a lot at a time; streams beyond are hashed alone. */
+    /**
+     * The most streams that use lanes; further streams are hashed separately. This bounds the memory to 80 MiB, even if
+     * every stream receives a lot of data at a time.
+     */
     private static final int MAX_STREAMS = 128;
 
     /** A batch of so many lanes is worth starting beside another one; smaller ones only take lanes from each other. */
     private static final int HALF_FULL = Md5Kernel.LANES / 2;
 
-    /** Fewer streams at a time are better off alone, with the JDK's code, however fast the kernel is. */
+    /** With fewer concurrent streams, the JDK's MD5 is the better choice, however fast the kernel is. */
     private static final int FEWEST_STREAMS = 3;
 
-    /** So many gain from every kernel that the probe accepts. */
+    /** With this many streams, every kernel that the probe accepts is faster than the JDK's MD5. */
     static final int ENOUGH_STREAMS = 6;
 
-    /** Shorter objects are over before a lane is filled. */
+    /** The shortest object that uses a lane. A shorter object would end before the lane is filled. */
     static final long MIN_OBJECT_BYTES = 8L * CHUNK_BYTES;
 
     /** Spare chunks kept: those of 64 streams. */
@@ -70,7 +81,7 @@ final class Md5Lanes {
     private long lanesUsed;
 
     /**
-     * @param fewestStreams is told the length of a new stream, and gives the number of streams from which lanes pay
+     * @param fewestStreams returns, for the length of a new stream, the fewest streams for which lanes are faster
      * @param threads for streams that are too few to fill lanes
      */
     Md5Lanes(LongToIntFunction fewestStreams, HashThreads threads) {
@@ -121,9 +132,9 @@ final class Md5Lanes {
     }
 
     /**
-     * Takes a full chunk over from its stream; makes room when there is none.
+     * Queues a full chunk of a stream. If the stream has too many pending chunks, this runs batches or waits for them.
      *
-     * @param chunksAtATime how many the stream's owner brings in one call
+     * @param chunksAtATime the number of chunks that the stream's owner passes in one call
      */
     void submit(Md5LaneStream stream, byte[] chunk, int chunksAtATime) {
         lock.lock();
@@ -271,7 +282,10 @@ final class Md5Lanes {
         return sum;
     }
 
-    /** The same by the kernel, made when first run: where there is no vector module, that must be the probe's failure. */
+    /**
+     * Does the work of {@link #probePlain} with the kernel. The kernel is created on the first run, so that a missing
+     * vector module fails only the probe.
+     */
     private static final class VectorProbe {
         private @Nullable Md5Kernel kernel;
 

@@ -20,7 +20,10 @@ final class Md5PipelinedStream implements Md5Stream {
     /** Bytes are copied and hashed in steps of this size, so that each side soon sees what the other has done. */
     private static final int STEP_BYTES = 64 * 1024;
 
-    /** An owner that has filled the ring is woken when this part of it is free again, not for each step. */
+    /**
+     * An owner that has filled the ring is woken when the ring's size divided by this number is free again, and not
+     * after each step.
+     */
     private static final int ROOM_PART = 8;
 
     private final Checksummer md5 = Md5.newChecksummer();

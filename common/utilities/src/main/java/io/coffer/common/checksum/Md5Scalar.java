@@ -5,8 +5,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * MD5's compression of one stream's blocks, for what {@link Md5Kernel} leaves: the JDK's is faster but doesn't let go of its
- * state. In each step what depends on the step before is added last, which is a third of the time.
+ * Compresses the MD5 blocks of a single stream, for the bytes that {@link Md5Kernel} does not process. The JDK's MD5 is
+ * faster, but does not expose its state. In each step, the term that depends on the previous step is added last, which
+ * makes a difference of a third in the time.
  */
 final class Md5Scalar {
     static final int BLOCK_BYTES = 64;

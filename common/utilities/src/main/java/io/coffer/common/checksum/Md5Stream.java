@@ -1,12 +1,12 @@
 package io.coffer.common.checksum;
 
 /**
- * The MD5 of one object while others are being hashed. Used by one thread at a time, and closed by the one who made it,
- * digest or not. A call may do other streams' work along with its own, or wait for one that does its own: some 100
- * microseconds at most.
+ * Computes the MD5 of one object while other objects are being hashed. One thread at a time uses it, and its creator
+ * must close it, whether or not it took the digest. A call may also hash the bytes of other streams, or wait while
+ * another thread hashes this stream's bytes, for about 100 microseconds at most.
  */
 public interface Md5Stream extends Checksummer, AutoCloseable {
-    /** Forgets what was not digested; the stream can't be used again. */
+    /** Discards the bytes that were not digested. The stream cannot be used again. */
     @Override
     void close();
 }

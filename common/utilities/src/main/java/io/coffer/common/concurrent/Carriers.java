@@ -13,7 +13,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 public final class Carriers {
     private static final long PERIOD_NANOS = Duration.ofMillis(20).toNanos();
 
-    /** Short requests alone may keep the queues from becoming empty. */
+    /** The limit on a pause of bulk work, because short requests alone may keep the queues from becoming empty. */
     private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(60).toNanos();
 
     private static final long POLL_NANOS = Duration.ofMillis(1).toNanos() / 2;

@@ -11,15 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits for futures with deadlines that are seconds away and may be kept a little late. The JDK's own timed wait, on a virtual thread,
- * wakes a timer thread when it begins and again when it is over, which costs as much as the rest of a small request's waiting; here
- * one reminder looks at all waits, once a second and when one is due. Thread-safe.
+ * Waits for futures with deadlines that are seconds away and may be kept a little late. The JDK's own timed wait, on a
+ * virtual thread, wakes a timer thread when it begins and again when it is over, which costs as much as the rest of a
+ * small request's waiting; here a single timer checks all waits, once a second and whenever a wait is due. Thread-safe.
  */
 public final class CoarseWait {
     /** How late a wait may end. */
     static final Duration TICK = Duration.ofMillis(100);
 
-    /** Shorter waits are the JDK's, which are exact. */
+    /** Waits shorter than this use the JDK's exact timed wait. */
     static final Duration EXACT = Duration.ofSeconds(1);
 
     private static final Set<Wait<?>> WAITS = ConcurrentHashMap.newKeySet();
@@ -28,7 +28,7 @@ public final class CoarseWait {
 
     private static final class Late extends Exception {}
 
-    /** Lasts until the outcome is there or somebody ends it. */
+    /** One wait, which ends when its future completes or its deadline passes. */
     private static final class Wait<T> {
         private final CompletableFuture<T> future;
         private final CompletableFuture<T> outcome;
@@ -36,7 +36,7 @@ public final class CoarseWait {
 
         Wait(CompletableFuture<T> future, long nanos) {
             this.future = future;
-            // A copy, as the future is its maker's to complete.
+            // A timeout completes this copy, because only the future's creator may complete the original.
             this.outcome = new CompletableFuture<>();
             Outcomes.observe(future, (value, failure) -> {
                 if (failure == null) {
@@ -67,7 +67,7 @@ public final class CoarseWait {
      * As {@link CompletableFuture#get(long, TimeUnit)}, but it may give up a tenth of a second late.
      *
      * @throws ExecutionException with the future's failure
-     * @throws TimeoutException the future isn't complete in time; it isn't touched
+     * @throws TimeoutException if the future is not complete in time; the future is left unchanged
      */
     public static <T> T get(CompletableFuture<T> future, long nanos)
             throws InterruptedException, ExecutionException, TimeoutException {
@@ -84,8 +84,8 @@ public final class CoarseWait {
         }
     }
 
-    /** Whether somebody waits for this future here. */
-    @SuppressWarnings("ReferenceEquality") // futures have no other
+    /** Whether a thread is waiting for this future in {@link #get}. */
+    @SuppressWarnings("ReferenceEquality") // futures have only identity
     static boolean isAwaited(CompletableFuture<?> future) {
         return WAITS.stream().anyMatch(wait -> wait.future == future);
     }

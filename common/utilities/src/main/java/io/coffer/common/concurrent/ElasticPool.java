@@ -98,7 +98,7 @@ public final class ElasticPool extends AbstractExecutorService {
         private void run() {
             try {
                 while (runNext()) {
-                    // An idle thread must not hold its last task, so that is a local variable of another method.
+                    // The task is a local variable of runNext, so that an idle thread does not keep it reachable.
                 }
             } finally {
                 leave();
@@ -137,7 +137,7 @@ public final class ElasticPool extends AbstractExecutorService {
                 try {
                     left = called.awaitNanos(left);
                 } catch (InterruptedException e) {
-                    // It was meant for a task that has ended.
+                    // The interrupt was meant for a task that has ended.
                 }
             }
             if (given == null) {
@@ -145,7 +145,10 @@ public final class ElasticPool extends AbstractExecutorService {
             }
         }
 
-        /** A task may have come since the last look, or this thread may be ending by an exception. */
+        /**
+         * Removes this worker, and starts another if a task is waiting. A task may have arrived since the queue was
+         * last checked, or this thread may be ending with an exception.
+         */
         private void leave() {
             lock.lock();
             try {

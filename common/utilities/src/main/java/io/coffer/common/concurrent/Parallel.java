@@ -17,7 +17,8 @@ public final class Parallel {
     }
 
     /**
-     * Begins the items in their order, and none after the first failure, which it throws. A single thread is the caller's own.
+     * Starts the items in their order. After the first failure it starts no further item, and throws that failure. With
+     * only one thread or item, the action runs on the caller's thread.
      *
      * @throws CancellationException if the caller was interrupted while it waited, and no action failed for that
      */

@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a check once, at the earliest time that was asked for. Whoever begins to await something sets the reminder afterwards, and the check sets
- * it again as long as anything is awaited. So an idle owner wakes no thread. Thread-safe.
+ * Runs a check once, at the earliest requested time. Code that begins to wait for something sets the reminder
+ * afterwards, and the check sets it again while anything is still awaited. So an idle owner wakes no thread.
+ * Thread-safe.
  */
 public final class Reminder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Reminder.class);

@@ -3,7 +3,10 @@ package io.coffer.common.concurrent;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Tells its listeners that something has happened. It remembers nothing, so a listener hears only of later events. Thread-safe. */
+/**
+ * Notifies its listeners of an event. It keeps no state, so a listener is called only for events after its
+ * registration. Thread-safe.
+ */
 public final class Signal {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 

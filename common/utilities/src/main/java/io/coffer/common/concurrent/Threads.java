@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes threads. A component that gets this by constructor runs on whatever threads its user wants: those of the platform, or those of a
- * simulation, which decides whose turn it is.
+ * Makes threads. A component that takes this factory in its constructor can run on platform threads, or on the threads
+ * of a simulation that controls their scheduling.
  */
 @FunctionalInterface
 public interface Threads {

@@ -1,7 +1,7 @@
 package io.coffer.common.config;
 
 /**
- * A key that a configuration can have; what the reference page lists.
+ * A configuration key, as the reference page lists it.
  *
  * @param path with dots between sections; {@code []} follows a list of sections
  * @param variable empty where no variable can set it

@@ -14,7 +14,7 @@ sealed interface ConfigNode {
     /** @param variable the variable that gave the text, if one did */
     record Scalar(int line, String text, @Nullable String variable) implements ConfigNode {}
 
-    /** A key with nothing behind it. */
+    /** A key without a value. */
     record Nothing(int line) implements ConfigNode {}
 
     record Sequence(int line, List<ConfigNode> items) implements ConfigNode {}

@@ -12,14 +12,14 @@ import java.util.Set;
  *
  * @param name the file's name, for messages
  * @param yaml its content; empty for no file
- * @param environment the variables; those that begin with {@link #VARIABLE_PREFIX} count, and override the file. Those of Kubernetes'
- *     services are left out
- * @param otherVariables those with the prefix that mean something else
+ * @param environment the variables; those that begin with {@link #VARIABLE_PREFIX} count, and override the file. Those
+ *     of Kubernetes' services are left out
+ * @param otherVariables the variables that have the prefix but are not configuration keys
  */
 public record ConfigSource(String name, String yaml, Map<String, String> environment, Set<String> otherVariables) {
     public static final String VARIABLE_PREFIX = "COFFER_";
 
-    /** No configuration people write is longer, and what is longer isn't configuration. */
+    /** The size limit of a configuration file. No hand-written configuration is longer. */
     private static final int MAX_FILE_BYTES = 1024 * 1024;
 
     public ConfigSource {

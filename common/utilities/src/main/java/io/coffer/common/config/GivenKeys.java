@@ -56,7 +56,7 @@ public record GivenKeys(Map<String, Source> sources) {
         return sources.getOrDefault(key, Source.DEFAULT);
     }
 
-    /** The same, after an option of the command line has overridden a key. */
+    /** Returns a copy that records that a command-line option has overridden a key. */
     public GivenKeys withOption(String key) {
         Map<String, Source> next = new HashMap<>(sources);
         next.put(key, Source.OPTION);

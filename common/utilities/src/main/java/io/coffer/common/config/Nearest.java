@@ -4,13 +4,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
-/** Finds what somebody who mistyped a name meant. */
+/** Finds the known name that is closest to a mistyped name. */
 public final class Nearest {
     private static final int MAX_TYPOS = 3;
 
     private Nearest() {}
 
-    /** The end of a sentence about an unknown name. */
+    /** Returns a suffix for an error message that suggests the nearest known name; empty if no name is known. */
     public static String hint(String unknown, Collection<String> known) {
         return known.stream()
                 .filter(name -> !name.isEmpty())
@@ -19,7 +19,7 @@ public final class Nearest {
                 .orElse("");
     }
 
-    /** The same for a name that may be right in another place, so that only a close one gets a hint. */
+    /** Like {@link #hint}, but suggests only a close match, because the unknown name may be valid in another place. */
     public static String hintIfClose(String unknown, Collection<String> known) {
         return hint(
                 unknown,

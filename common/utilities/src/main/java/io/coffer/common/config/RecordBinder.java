@@ -164,7 +164,10 @@ final class RecordBinder {
         return ValueParser.canParse(type) ? value(type, node, path) : record(type, node, path + ".", defaults);
     }
 
-    /** No variable can supply a key of a list's item, and only the line tells the items apart. */
+    /**
+     * Builds the error for a missing key. For a key in a list's item, it gives the line, which alone identifies the
+     * item, and suggests no variable, because no variable can supply such a key.
+     */
     private ConfigException missing(ConfigNode parent, String path) {
         return keys.stream()
                 .filter(key -> key.path().equals(path) && !key.variable().isEmpty())

@@ -10,7 +10,7 @@ public record ValueOrList(String text, boolean isList) {
         return new ValueOrList((String) ValueParser.parse(String.class, text), false);
     }
 
-    /** It may be a secret. */
+    /** Hides the value, because it may be a secret. */
     @Override
     public String toString() {
         return "ValueOrList";

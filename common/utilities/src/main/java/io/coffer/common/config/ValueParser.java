@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** One value, from text. */
+/** Parses a single configuration value from text. */
 final class ValueParser {
     private ValueParser() {}
 

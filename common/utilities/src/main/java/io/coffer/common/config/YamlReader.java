@@ -50,7 +50,10 @@ final class YamlReader {
         }
     }
 
-    /** A character that nobody sees often breaks only the line behind its own. */
+    /**
+     * Builds the error for invalid YAML. It also searches the previous line for invisible characters, because they
+     * often make the parser fail one line later.
+     */
     private static ConfigException notYaml(String name, String yaml, JacksonException e) {
         int number = line(e);
         List<String> lines = yaml.lines().toList();
@@ -63,7 +66,10 @@ final class YamlReader {
         return syntaxError(name, number, e.getOriginalMessage());
     }
 
-    /** The parser says what it was about, and then what it found. Each is followed by indented lines with a place and a quotation. */
+    /**
+     * Turns the parser's message into one line. The message states the context and then the problem, each followed by
+     * indented lines with a position and a quotation.
+     */
     private static ConfigException syntaxError(String name, int stop, String message) {
         String found = message.lines()
                 .filter(line -> !line.isEmpty() && !line.startsWith(" "))
@@ -91,7 +97,10 @@ final class YamlReader {
         return new ConfigException(name + ":" + line + ": not YAML: " + cause);
     }
 
-    /** The parser's own place is that of the last token; its words name the one where it stopped. */
+    /**
+     * Returns the line at which the parser stopped, which its message names. The exception's own location is that of
+     * the last token.
+     */
     private static int line(JacksonException e) {
         int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
         Matcher place = PLACE.matcher(e.getOriginalMessage());
@@ -110,7 +119,10 @@ final class YamlReader {
         return found == null ? null : found.substring(found.indexOf("column"));
     }
 
-    /** Refuses what people don't see: it would make another key or value than the one that they read. */
+    /**
+     * Refuses invalid, invisible and look-alike characters, which would make a key or value differ from the text that
+     * its author sees.
+     */
     private String plain(String text, int line, boolean key) throws ConfigException {
         String shown =
                 !key && SECRET_KEY.matcher(String.valueOf(parser.currentName())).matches()

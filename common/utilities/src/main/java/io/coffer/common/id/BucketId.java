@@ -1,6 +1,6 @@
 package io.coffer.common.id;
 
-/** A bucket, for ever: ids are handed out by the system group in ascending order and never used again. */
+/** The permanent id of a bucket. The system group assigns ids in ascending order and never reuses them. */
 public record BucketId(long value) implements Comparable<BucketId> {
     public BucketId {
         if (value <= 0) {

@@ -5,7 +5,10 @@ import java.util.random.RandomGenerator;
 
 /** An immutable run of one object's bytes. The id carries its birth time, so that a commit that names too old an extent can be refused. */
 public record ExtentId(long high, long low) implements Comparable<ExtentId> {
-    /** The age from which an extent can't be committed. A younger one that no metadata name may belong to an upload under way. */
+    /**
+     * The age from which an extent can't be committed. A younger extent that no metadata refer to may belong to an
+     * upload in progress.
+     */
     public static final Duration COMMIT_LIMIT = Duration.ofHours(24);
 
     /** A new id born at {@code millis} (since 1970). */
@@ -13,7 +16,10 @@ public record ExtentId(long high, long low) implements Comparable<ExtentId> {
         return new ExtentId(TimeOrderedId.high(millis, random.nextLong()), random.nextLong());
     }
 
-    /** The greatest id of those born before {@code millis}, which is positive: a list behind it begins at that time. */
+    /**
+     * Returns the greatest id born before {@code millis}, which must be positive. A listing that starts after this id
+     * begins at that time.
+     */
     public static ExtentId lastBefore(long millis) {
         return new ExtentId(TimeOrderedId.high(millis, 0) - 1, -1);
     }

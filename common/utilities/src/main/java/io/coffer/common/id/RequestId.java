@@ -2,7 +2,7 @@ package io.coffer.common.id;
 
 import java.util.random.RandomGenerator;
 
-/** One request of a client to a metadata group: a repeated command with the same id answers what it answered. */
+/** The id of one client request to a metadata group. A repeated command with the same id gets the original response. */
 public record RequestId(long high, long low) implements Comparable<RequestId> {
     /** A new id born at {@code millis} (since 1970). */
     public static RequestId create(long millis, RandomGenerator random) {

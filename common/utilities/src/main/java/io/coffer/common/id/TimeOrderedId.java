@@ -3,8 +3,8 @@ package io.coffer.common.id;
 import java.util.HexFormat;
 
 /**
- * The bits behind the ids that carry their birth: 48 bits of milliseconds since 1970, then 80 random bits. Ids sort by
- * birth when compared as unsigned 128-bit numbers, which is also the order of {@link #hex}.
+ * The layout of ids that contain their creation time: 48 bits of milliseconds since 1970, then 80 random bits. Ids sort
+ * by birth when compared as unsigned 128-bit numbers, which is also the order of {@link #hex}.
  */
 final class TimeOrderedId {
     private static final long MILLIS_LIMIT = 1L << 48;

@@ -32,7 +32,10 @@ public final class AccessTimer {
 
     private static final int WINDOW_TICKS = 10;
 
-    /** One stalled call in an idle window says too little. */
+    /**
+     * The fewest calls from which a figure is computed, because a single stalled call in an idle window is not
+     * representative.
+     */
     private static final int LEAST_CALLS = 2;
 
     /** A tick that comes this long after the last one shows that the process or the machine has stalled. */

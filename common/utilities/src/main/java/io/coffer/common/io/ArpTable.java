@@ -14,7 +14,10 @@ public record ArpTable(String text) {
         return new ArpTable(Files.readString(Path.of("/proc/self/net/arp"), StandardCharsets.ISO_8859_1));
     }
 
-    /** Whether a machine has answered for the address. The entry outlasts it until some seconds after the next packet to it. */
+    /**
+     * Whether the table has a resolved entry for the address. The entry outlasts its machine until some seconds after
+     * the next packet to that address.
+     */
     public boolean knows(String address) {
         return text.lines()
                 .map(line -> line.split(" +", -1))

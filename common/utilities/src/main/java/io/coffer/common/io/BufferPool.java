@@ -15,16 +15,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded set of equally sized, page-aligned direct buffers: the bound on what the process holds of object data.
+ * A bounded set of equally sized, page-aligned direct buffers: it limits the object data that the process holds in
+ * memory.
  *
- * <p>Buffers are allocated when first needed and kept. The one released last is handed out first, because it is still in
- * the cache. Waiters are served in the order they came. Thread-safe; {@code acquire} may block, all else doesn't.
+ * <p>Buffers are allocated when first needed and kept. The one released last is handed out first, because it is still
+ * in the cache. Waiters are served in the order they came. Thread-safe; {@code acquire} may block, all else doesn't.
  *
  * <p>A permit of {@code free} is the right to take one buffer off the stack or, when that is empty, to allocate one; a
  * buffer goes back onto the stack before its permit does. So at most {@code count} buffers ever exist.
  */
 public final class BufferPool implements Measured {
-    /** Data of a full buffer, and a power of two of the block size of checksums. */
+    /** The data capacity of a buffer, which is the checksum block size times a power of two. */
     public static final int DEFAULT_DATA_BYTES = 256 * 1024;
 
     /** Room behind the data for a record's header or a checksum table, so that they leave in the same write. */
@@ -32,7 +33,7 @@ public final class BufferPool implements Measured {
 
     public static final int DEFAULT_BUFFER_BYTES = DEFAULT_DATA_BYTES + DEFAULT_SLACK_BYTES;
 
-    /** Direct I/O and the page cache want this; no Linux machine we run on has smaller pages. */
+    /** The alignment that direct I/O and the page cache need. No supported Linux machine has smaller pages. */
     public static final int ALIGNMENT_BYTES = 4096;
 
     private final MetricSet metrics = new MetricSet();
@@ -40,13 +41,13 @@ public final class BufferPool implements Measured {
     private final int count;
     private final Semaphore free;
 
-    /** Unused buffers; guarded by itself, as is its fill. */
+    /** The unused buffers. The array's lock guards it and the number of buffers in it. */
     private final @Nullable ByteBuffer[] stack;
 
     private int stacked;
     private int allocated;
 
-    /** The acquired ones, when tracing. */
+    /** The buffers that are in use; null unless the pool traces them. */
     private final @Nullable Set<PooledBuffer> traced;
 
     private BufferPool(int bufferBytes, int count, boolean tracing) {
@@ -204,7 +205,7 @@ public final class BufferPool implements Measured {
         return free.availablePermits();
     }
 
-    /** Threads that wait for a buffer, about. */
+    /** The approximate number of threads that wait for a buffer. */
     public int waiting() {
         return free.getQueueLength();
     }

@@ -2,7 +2,10 @@ package io.coffer.common.io;
 
 import java.io.IOException;
 
-/** No buffer came free in time: the process carries as many bytes as it may. Ends as {@code SlowDown}. */
+/**
+ * No buffer became free in time, because the process holds as much object data as it may. The client gets
+ * {@code SlowDown}.
+ */
 public final class BuffersExhaustedException extends IOException {
     BuffersExhaustedException(int count, long waitedMillis) {
         super("all " + count + " buffers in use for " + waitedMillis + " ms");

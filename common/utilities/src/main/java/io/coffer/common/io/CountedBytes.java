@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("restricted") // the launcher enables native access
 public final class CountedBytes {
-    /** Fewer bytes are copied to a socket sooner than they are sent from a file. */
+    /**
+     * The least length that is placed in a file. Fewer bytes are faster to copy to a socket than to send from a file.
+     */
     private static final int MIN_FILE_BYTES = (32 << 10) + 1;
 
     private final NativeMemory.Area area;

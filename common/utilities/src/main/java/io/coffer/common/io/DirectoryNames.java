@@ -37,7 +37,10 @@ public final class DirectoryNames {
         });
     }
 
-    /** A disk that answers with errors is reported when it is used, and must not stop the work that only names it. */
+    /**
+     * Resolves the links in a path as far as its disk allows. A failing disk is reported when it is used, and must not
+     * stop code that only needs its name.
+     */
     private static File withoutLinks(File file) throws IOException {
         try {
             return file.getCanonicalFile();

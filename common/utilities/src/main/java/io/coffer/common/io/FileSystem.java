@@ -17,8 +17,8 @@ import java.util.Optional;
  *
  * <p><b>Durability.</b> Bytes are durable after {@link StorageFile#sync}. A name (created, renamed, deleted) is durable
  * after {@link #syncDirectory} of the directory that holds it; only {@link #replace} and {@link #createDirectories} do
- * that by themselves. A failed sync means that the bytes may be gone although they still read back: never sync again
- * and go on, give the file up.
+ * that by themselves. A failed sync means that the bytes may be gone although they still read back: do not retry the
+ * sync and continue, but abandon the file.
  *
  * <p><b>Failures.</b> A missing file is a {@link FileNotFoundException}, a full disk a {@link NoSpaceException}, a
  * read-only one a {@link ReadOnlyException}; everything else is a plain {@link IOException}.
@@ -32,7 +32,10 @@ public interface FileSystem extends SmallFiles {
 
     StorageFile open(String path, OpenMode mode) throws IOException;
 
-    /** Where other processes on this machine find it: an absolute path, which {@link RealFileSystem#openHere} takes; empty if they can't. */
+    /**
+     * Returns the absolute path by which other processes on this machine can open the file with
+     * {@link RealFileSystem#openHere}; empty if they cannot.
+     */
     default Optional<String> location(String path) {
         return Optional.empty();
     }

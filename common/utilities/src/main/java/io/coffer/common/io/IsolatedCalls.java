@@ -57,7 +57,7 @@ public final class IsolatedCalls {
         }
     }
 
-    /** The same for a call without a result. */
+    /** Like {@link #call}, for a call without a result. */
     public void run(PendingCalls.Action<IOException> action) throws IOException {
         call(() -> {
             action.run();

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The system calls the file system needs on 64-bit Linux, through the foreign function interface: those Java doesn't
  * offer (fallocate, punching holes, flock) and those it offers only on channels that an interrupt closes. Failures are
- * {@link IOException}s that say what errno said. Constants are those of the generic Linux ABI; x86-64 and aarch64 agree on all
- * but one.
+ * {@link IOException}s that describe the errno. Constants are those of the generic Linux ABI; x86-64 and aarch64 agree
+ * on all but one.
  */
 final class Libc {
     static final int O_RDONLY = 0;
@@ -70,7 +70,10 @@ final class Libc {
     private static final StructLayout CAPTURED = Linker.Option.captureStateLayout();
     private static final VarHandle ERRNO = CAPTURED.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
-    /** One per thread, because errno is; a few bytes, freed with the thread. */
+    /**
+     * The buffer that captures errno. Each thread has its own, as it has its own errno; the few bytes are freed with
+     * the thread.
+     */
     private static final ThreadLocal<MemorySegment> STATE =
             ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(CAPTURED));
 
@@ -84,7 +87,7 @@ final class Libc {
     private final MethodHandle close;
     private final MethodHandle pread;
 
-    /** Null in C libraries that haven't got it. */
+    /** Null if the C library lacks this function. */
     private final @Nullable MethodHandle preadv2;
 
     private final MethodHandle pwrite;
@@ -274,7 +277,7 @@ final class Libc {
     /** Whether a read of a range with RWF_NOWAIT leaves the drive alone. */
     private boolean startsNoIo(int fd, long position, long length, Arena arena) throws Throwable {
         MemorySegment range = arena.allocateFrom(ValueLayout.JAVA_LONG, position, length);
-        MemorySegment counts = arena.allocate(ValueLayout.JAVA_LONG, 5); // The first counts the cached pages.
+        MemorySegment counts = arena.allocate(ValueLayout.JAVA_LONG, 5); // Field 0 counts the cached pages.
         if ((long) cachestat.invokeExact(STATE.get(), SYS_CACHESTAT, (long) fd, range, counts, 0L) != 0) {
             return NOWAIT_STARTS_NO_IO;
         }
@@ -290,7 +293,9 @@ final class Libc {
         return count;
     }
 
-    /** -1 when the file system won't have it like this (EINVAL): nothing was written. */
+    /**
+     * Returns the number of bytes written, or -1 if the file system rejects the write with EINVAL and writes nothing.
+     */
     long tryPwrite(int fd, MemorySegment source, long position, String path) throws IOException {
         MemorySegment state = STATE.get();
         long count;
@@ -344,7 +349,7 @@ final class Libc {
         }
     }
 
-    /** False when this file system can't do it in this mode. */
+    /** Returns false if the file system does not support this mode. */
     boolean fallocate(int fd, int mode, long position, long length, String path) throws IOException {
         MemorySegment state = STATE.get();
         int result;
@@ -446,7 +451,7 @@ final class Libc {
         };
     }
 
-    /** A downcall itself throws nothing but what the JVM throws at any place. */
+    /** Converts the Throwable of a downcall, which can only be an unchecked exception or an error of the JVM. */
     private static RuntimeException unexpected(Throwable t) {
         if (t instanceof Error error) {
             throw error;

@@ -50,7 +50,7 @@ public final class MountPoints {
     /** Returns the nearest mount point at or above the path if it is only listed. The root always counts as mounted. */
     static Optional<String> unmounted(String path, String fstab, String mounts) {
         Set<String> mounted = points(mounts);
-        // Mounted points are not looked at, because one of them may hang.
+        // Links are not resolved for mounted file systems, because one of them may hang.
         Set<String> listed = points(fstab).stream()
                 .filter(point -> !mounted.contains(point))
                 .map(MountPoints::withoutLinks)

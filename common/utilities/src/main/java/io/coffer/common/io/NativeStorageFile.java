@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * that shares them.
  *
  * <p>A descriptor number is reused by the system as soon as it is closed, so none may be closed while a call uses it:
- * {@code uses} counts the calls under way, its sign bit says that the file is closed, and whoever finds the count at
- * nothing with the bit set closes the descriptors.
+ * {@code uses} counts the calls under way, its sign bit says that the file is closed, and the thread that finds the
+ * count at zero with the bit set closes the descriptors.
  */
 final class NativeStorageFile implements StorageFile {
     /** Heap buffers are copied through native memory in steps of this, so that a large one needs little of it. */
@@ -78,7 +78,7 @@ final class NativeStorageFile implements StorageFile {
         readsCached = use(() -> libc.readOnlyWhatIsAsked(fd));
     }
 
-    /** Only into memory outside the heap. */
+    /** Reads only into direct buffers, and returns false for a heap buffer. */
     @Override
     public boolean readCached(ByteBuffer target, long position) throws IOException {
         requirePosition(position);

@@ -8,14 +8,14 @@ public final class NoSpaceException extends IOException {
     /** The system's text of ENOSPC: neither Java nor RocksDB keeps the number everywhere. */
     static final String DISK_FULL = "No space left on device";
 
-    /** The same of EDQUOT. */
+    /** The system's text of EDQUOT. */
     static final String QUOTA_USED = "Disk quota exceeded";
 
     public NoSpaceException(String message) {
         super(message);
     }
 
-    /** Whether a full disk is behind a failure, also where a library kept nothing but the system's text for it. */
+    /** Whether a full disk caused a failure, even if a library has kept only the system's error text. */
     public static boolean isBehind(@Nullable Throwable failure) {
         for (Throwable e = failure; e != null; e = e.getCause()) {
             if (e instanceof NoSpaceException || isText(e.getMessage())) {

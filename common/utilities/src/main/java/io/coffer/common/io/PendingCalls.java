@@ -52,13 +52,13 @@ public final class PendingCalls {
             return call.make();
         } finally {
             pending.remove(begun);
-            if (!answered) { // most calls only read it
+            if (!answered) { // most calls only read the flag
                 answered = true;
             }
         }
     }
 
-    /** The same for a call without a result. */
+    /** Like {@link #call}, for a call without a result. */
     public <E extends Exception> void run(Kind kind, Action<E> action) throws E {
         call(kind, () -> {
             action.run();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The right to use one buffer of a {@link BufferPool} until {@link #close}. One owner at a time; it may change threads.
- * Whoever keeps the {@link ByteBuffer} beyond the close reads and writes somebody else's bytes.
+ * Code that uses the {@link ByteBuffer} after the close would access the next owner's bytes.
  */
 public final class PooledBuffer implements AutoCloseable {
     private static final VarHandle BUFFER;
@@ -43,7 +43,7 @@ public final class PooledBuffer implements AutoCloseable {
         return held;
     }
 
-    /** Gives the buffer back. A second close is a bug of the caller and says so. */
+    /** Returns the buffer to its pool. A second close is a bug in the caller, and throws. */
     @Override
     public void close() {
         ByteBuffer held = (ByteBuffer) BUFFER.getAndSet(this, null);

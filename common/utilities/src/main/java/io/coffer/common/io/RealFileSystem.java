@@ -46,7 +46,10 @@ public final class RealFileSystem implements FileSystem {
 
     private final Path root;
 
-    /** Finding it reads the table of all mounts. It measures by the path, so it follows a later mount. */
+    /**
+     * The file store for measuring space, which is cached because finding it reads the table of all mounts. It measures
+     * by the path, so it follows a later mount.
+     */
     private volatile @Nullable FileStore measured;
 
     private final Optional<Libc> libc;
@@ -57,7 +60,7 @@ public final class RealFileSystem implements FileSystem {
     /** Computes from the disk's size how many bytes are left free for other users. */
     private final LongUnaryOperator keptBytes;
 
-    /** How many users of this disk count its space, each a part. */
+    /** The number of users among whom this disk's space is divided. */
     private final IntSupplier sharers;
 
     private final Supplier<Backing> backing;
@@ -94,7 +97,10 @@ public final class RealFileSystem implements FileSystem {
         return new RealFileSystem(root, libc, bytes, sharers, backing);
     }
 
-    /** The same tree to one of so many who use this disk alike, which is asked each time: {@link #space} tells its part. */
+    /**
+     * Returns the same tree for one of several users who share this disk equally. {@link #space} asks for the number of
+     * users at each call, and reports one user's share.
+     */
     public RealFileSystem sharedBy(IntSupplier users) {
         return new RealFileSystem(root, libc, keptBytes, users, backing);
     }
@@ -109,13 +115,16 @@ public final class RealFileSystem implements FileSystem {
         return backing.get();
     }
 
-    /** Equal for trees that are on one device, or will be, where they aren't there yet; empty where devices can't be told apart. */
+    /**
+     * Returns a key that is equal for trees on the same device; empty if the system cannot identify devices. A tree
+     * that does not exist yet gets the device of its nearest existing parent.
+     */
     public Optional<Object> device() {
         for (Path at = root; at != null; at = at.getParent()) {
             try {
                 return Optional.of(deviceOf(at));
             } catch (NoSuchFileException e) {
-                // It will be made on its parent's.
+                // The directory will be created on its parent's device.
             } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
                 return Optional.empty();
             }
@@ -127,7 +136,10 @@ public final class RealFileSystem implements FileSystem {
         return SharedThreads.avoid(() -> Files.getAttribute(path, "unix:dev"));
     }
 
-    /** The same without our own system calls, as on systems other than Linux. A short command saves the time for linking them. */
+    /**
+     * Like {@link #at}, but without native system calls, as on systems other than Linux. A short command thus saves the
+     * time for linking them.
+     */
     public static RealFileSystem portable(String directory) {
         return portable(Path.of(directory));
     }
@@ -140,13 +152,13 @@ public final class RealFileSystem implements FileSystem {
     /**
      * Opens another process' file for {@link StorageFile#readCached}.
      *
-     * @param location as {@link #location} told it
+     * @param location a result of {@link #location}
      * @throws IOException if there is no such file, or this process may not read it
      */
     public static StorageFile openHere(String location) throws IOException {
         Path path = Path.of(location);
         Path directory = path.getParent();
-        // Reading something else might wait for ever.
+        // Reading anything but a regular file, such as a FIFO, might block forever.
         if (directory == null || !path.isAbsolute() || !translated(() -> Files.isRegularFile(path))) {
             throw new IOException("it isn't a file");
         }
@@ -208,7 +220,7 @@ public final class RealFileSystem implements FileSystem {
         }
     }
 
-    /** Asked by punching behind the end of the file, which changes nothing. */
+    /** Tests whether the file system can punch holes, by punching past the end of the file, which changes nothing. */
     private boolean punchesHoles(Libc calls, int fd, Path real) throws IOException {
         Boolean known = punchesHoles.get();
         if (known == null) {
@@ -271,7 +283,9 @@ public final class RealFileSystem implements FileSystem {
         return translated(() -> exists(resolve(path)));
     }
 
-    /** Other than the one of {@link Files}, this tells "isn't there" from "can't be looked at". */
+    /**
+     * Unlike {@link Files#exists}, this throws if the path cannot be examined, and returns false only if it is absent.
+     */
     private static boolean exists(Path real, LinkOption... options) throws IOException {
         try {
             Files.readAttributes(real, BasicFileAttributes.class, options);
@@ -506,7 +520,7 @@ public final class RealFileSystem implements FileSystem {
         } catch (FileAlreadyExistsException e) {
             throw withCause(new FileExistsException(e.getFile()), e);
         } catch (AccessDeniedException e) {
-            // Its own message is the path alone.
+            // The JDK's message contains only the path.
             throw withCause(new IOException(e.getFile() + ": permission denied"), e);
         } catch (FileSystemException e) {
             throw byReason(e);

@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** Files that are only read and replaced whole, such as keys. Paths, durability and failures are those of {@link FileSystem}. Thread-safe. */
 public interface SmallFiles {
-    /** @throws IOException if that can't be found out: only a false says that there is nothing */
+    /** @throws IOException if existence cannot be determined; only a result of false means that the path is absent */
     boolean exists(String path) throws IOException;
 
     /** The whole file, which must not be longer than {@code maxBytes}. */

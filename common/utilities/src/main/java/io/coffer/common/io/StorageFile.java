@@ -14,7 +14,10 @@ public interface StorageFile extends Closeable {
     /** Reads at least one byte unless {@code target} is full; may read fewer than fit. -1 at or past the end. */
     int read(ByteBuffer target, long position) throws IOException;
 
-    /** Fills {@code target}, or throws {@link EOFException} with what there was already in it. */
+    /**
+     * Fills {@code target}. If the file ends first, it throws {@link EOFException}, and {@code target} keeps the bytes
+     * that were read.
+     */
     default void readFully(ByteBuffer target, long position) throws IOException {
         long at = position;
         while (target.hasRemaining()) {
@@ -33,11 +36,11 @@ public interface StorageFile extends Closeable {
     default void prepareCachedReads() throws IOException {}
 
     /**
-     * Fills {@code target} with bytes that the system has in memory: a disk that hangs holds up nobody who reads like this. It needs
+     * Fills {@code target} from the page cache only, so that a hanging disk cannot block the caller. It needs
      * {@link #prepareCachedReads}.
      *
-     * @return false if it would have to wait for the disk, can't tell, or the file ends earlier; then the target's position and content are
-     *     undefined
+     * @return false if it would have to wait for the disk, can't tell, or the file ends earlier; then the target's
+     *     position and content are undefined
      */
     default boolean readCached(ByteBuffer target, long position) throws IOException {
         return false;
@@ -59,9 +62,9 @@ public interface StorageFile extends Closeable {
     int UNCACHED_ALIGNMENT = 4096;
 
     /**
-     * Like {@link #write}, and leaves nothing in the page cache where the system and the alignment allow it: for long runs
-     * that nobody reads soon, because memory for the cache costs more than the write. Waits for the disk then, and is as little
-     * durable before {@link #sync} as any other write.
+     * Like {@link #write}, and leaves nothing in the page cache where the system and the alignment allow it: for long
+     * runs that nobody reads soon, because memory for the cache costs more than the write. Such a write waits for the
+     * disk, but like any other write it is not durable before {@link #sync}.
      */
     default void writeUncached(ByteBuffer source, long position) throws IOException {
         write(source, position);

@@ -1,6 +1,9 @@
 package io.coffer.common.io;
 
-/** The one notion of a path in the seam: relative, {@code /} between components, nothing that could climb out. */
+/**
+ * Validates and combines the paths of a {@link FileSystem}. They are relative, have {@code /} between their components,
+ * and cannot lead outside the root.
+ */
 public final class StoragePaths {
 
     private StoragePaths() {}

@@ -5,11 +5,11 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 
 /**
- * A second descriptor of an open file, past the page cache (O_DIRECT), opened when it is first needed. Thread-safe; the file it
- * belongs to sees to it that nobody writes while it is closed.
+ * A second descriptor of an open file, past the page cache (O_DIRECT), opened when it is first needed. Thread-safe; the
+ * owning file ensures that no write runs while this descriptor is being closed.
  *
- * <p>The system keeps both ways consistent: a direct write first writes back and then drops what the cache holds of its range,
- * before and after, so that reads through the cache see it.
+ * <p>The system keeps both ways consistent: a direct write first writes back and then drops what the cache holds of its
+ * range, before and after, so that reads through the cache see it.
  */
 final class UncachedWrites {
     private static final int UNKNOWN = -1;
@@ -26,7 +26,9 @@ final class UncachedWrites {
         this.path = path;
     }
 
-    /** How many of the bytes were written, from the first on; the rest has to take the ordinary way. */
+    /**
+     * Returns how many leading bytes were written. The caller must write the remaining bytes through the page cache.
+     */
     long write(MemorySegment source, long position) throws IOException {
         long done = 0;
         while (done < source.byteSize()
@@ -53,10 +55,10 @@ final class UncachedWrites {
     private synchronized int open() {
         if (directFd == UNKNOWN) {
             try {
-                // Not by its name: somebody may have renamed it, and another file may have that name now.
+                // Reopen by descriptor: the file may have been renamed, and another file may have its name now.
                 directFd = libc.open(Path.of("/proc/self/fd/" + cachedFd), Libc.O_RDWR | Libc.O_DIRECT);
             } catch (IOException e) {
-                directFd = REFUSED; // no such thing on this file system
+                directFd = REFUSED; // the file system does not support O_DIRECT
             }
         }
         return directFd;

@@ -119,7 +119,10 @@ public final class WatchedFileSystem implements FileSystem {
             file.prepareCachedReads();
         }
 
-        /** A page can be evicted just before it is read, so a disk that seems to hang gets no such reads. */
+        /**
+         * Returns false while the disk seems to hang, because a page can be evicted just before it is read, and the
+         * read would then block.
+         */
         @Override
         public boolean readCached(ByteBuffer target, long position) throws IOException {
             return !calls.isStalled() && file.readCached(target, position);

@@ -16,7 +16,7 @@ public final class Hmacs {
         return keyed(algorithm, key).doFinal(text);
     }
 
-    /** For a text in several parts, or for several texts on one thread. */
+    /** Returns an initialised {@link Mac}, for a message in several parts or for several messages on one thread. */
     public static Mac keyed(String algorithm, byte[] key) {
         try {
             Mac mac = Mac.getInstance(algorithm);

@@ -48,7 +48,7 @@ public final class Sealer {
         NEWEST
     }
 
-    /** @param key {@link ClusterKey#BYTES} of them, for secrets that are not under the cluster key */
+    /** @param key a key of {@link ClusterKey#BYTES} bytes, for secrets that are not under the cluster key */
     public Sealer(byte[] key, SecureRandom random) {
         this(new LiveClusterKey(ClusterKey.of(key)), random);
     }
@@ -63,7 +63,10 @@ public final class Sealer {
         this.random = random;
     }
 
-    /** A sealer that opens nothing of a replaced version. Use it for values that clients present, because an intruder can forge those. */
+    /**
+     * Returns a sealer that does not open secrets sealed with a replaced key version. Use it for values that clients
+     * present, because an intruder who has a replaced version can forge those.
+     */
     public Sealer withoutFormerVersions() {
         return new Sealer(keys, Versions.WITHOUT_FORMER, random);
     }

@@ -7,20 +7,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time of day that the processes of a cluster agree on: this host's, put right by what the leader of the system group says. A host
- * whose clock is an hour off takes part like any other. Thread-safe.
+ * The time of day that the processes of a cluster agree on: this host's time, corrected by the time that the system
+ * group's leader reports. A host whose clock is an hour off therefore works like any other. Thread-safe.
  */
 public final class ClusterClock implements WallClock, InstantSource {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterClock.class);
 
-    /** Within it a host's own clock is better than an estimate that crossed the network. */
+    /**
+     * The largest clock difference that is left uncorrected. Within it, a host's own clock is better than an estimate
+     * that crossed the network.
+     */
     static final Duration TOLERATED = Duration.ofSeconds(2);
 
     private final WallClock own;
     private volatile long offsetMillis;
     private volatile boolean known;
 
-    /** @param own this host's */
+    /** @param own this host's clock */
     public ClusterClock(WallClock own) {
         this.own = own;
     }
@@ -45,7 +48,7 @@ public final class ClusterClock implements WallClock, InstantSource {
         return offsetMillis;
     }
 
-    /** Whether the cluster has said what time it is; before, this host's own clock is all there is. */
+    /** Whether the cluster has reported its time. Until then, this clock shows the host's own time. */
     public boolean isKnown() {
         return known;
     }

@@ -2,7 +2,10 @@ package io.coffer.common.time;
 
 import java.time.Instant;
 
-/** The time of day, which may jump: for what people and other machines see, never for measuring how long something took. */
+/**
+ * The time of day, which may jump. Use it for timestamps that people and other machines see, and never to measure a
+ * duration.
+ */
 @FunctionalInterface
 public interface WallClock {
     /**

@@ -27,7 +27,7 @@ public interface Span {
         public void end() {}
     };
 
-    /** Whose view of the work it is. */
+    /** The role of a span in a call. */
     enum Kind {
         CLIENT,
         SERVER
@@ -43,9 +43,9 @@ public interface Span {
 
     void put(String key, long value);
 
-    /** It went wrong. */
+    /** Marks the span as failed. */
     void fail(String why);
 
-    /** Ends it, once; takes no time. */
+    /** Ends the span, once. It does not block. */
     void end();
 }

@@ -6,17 +6,18 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A span that others may hang theirs on, in this process or another: what W3C's trace context calls {@code traceparent}.
+ * Identifies a span as the parent of other spans, in this process or another. It is the {@code traceparent} of the W3C
+ * trace context.
  *
  * @param traceHigh the first half of the trace's id
- * @param sampled whether whoever made it sends it to a collector
+ * @param sampled whether the span's creator sends it to a collector
  */
 @Immutable
 public record TraceParent(long traceHigh, long traceLow, long span, boolean sampled) {
     /** The header of the W3C trace context. */
     public static final String HEADER = "traceparent";
 
-    /** On the wire between our own processes. */
+    /** The length of the binary form, which Coffer's processes send to each other. */
     public static final int BYTES = 2 * Long.BYTES + Long.BYTES + 1;
 
     private static final HexFormat HEX = HexFormat.of();
@@ -31,12 +32,15 @@ public record TraceParent(long traceHigh, long traceLow, long span, boolean samp
     private static final int FLAGS_AT = 53;
     private static final int SAMPLED = 1;
 
-    /** Null if the header isn't there or says nothing that can be used, which W3C wants to be ignored. */
+    /**
+     * Parses the header. Returns null if it is missing or invalid, because the W3C specification says to ignore it
+     * then.
+     */
     public static @Nullable TraceParent parse(@Nullable String header) {
         if (header == null || header.length() < TEXT_LENGTH || !isSeparated(header)) {
             return null;
         }
-        // A newer version may say more, behind a dash.
+        // A newer version may append further fields after a dash.
         if (header.startsWith("ff") || header.startsWith("00") && header.length() != TEXT_LENGTH) {
             return null;
         }
@@ -73,7 +77,7 @@ public record TraceParent(long traceHigh, long traceLow, long span, boolean samp
         return HEX.toHexDigits(span);
     }
 
-    /** {@link #BYTES} of them: trace, span, flags. */
+    /** Returns the binary form of {@link #BYTES} bytes: the trace id, the span id and the flags. */
     public byte[] toBytes() {
         return ByteBuffer.allocate(BYTES)
                 .putLong(traceHigh)
@@ -83,7 +87,7 @@ public record TraceParent(long traceHigh, long traceLow, long span, boolean samp
                 .array();
     }
 
-    /** Null if it is none. */
+    /** Decodes the result of {@link #toBytes}; null if the bytes are invalid. */
     public static @Nullable TraceParent of(ByteBuffer bytes) {
         if (bytes.remaining() != BYTES) {
             return null;

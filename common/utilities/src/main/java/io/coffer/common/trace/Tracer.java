@@ -2,7 +2,7 @@ package io.coffer.common.trace;
 
 import org.jspecify.annotations.Nullable;
 
-/** Makes spans and sees to it that they get somewhere. Thread-safe; never makes its callers wait. */
+/** Creates spans and exports them. Thread-safe; it never blocks its callers. */
 public interface Tracer {
     /**
      * Begins a span.

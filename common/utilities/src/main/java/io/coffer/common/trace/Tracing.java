@@ -3,20 +3,20 @@ package io.coffer.common.trace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process' tracer, found like a logger by whoever has something to tell. While there is none, everything here is one look at a
- * field.
+ * Holds the tracer of the process, which any code can reach statically, like a logger. While no tracer is installed,
+ * each call costs only the read of a field.
  */
 public final class Tracing {
     private static volatile @Nullable Tracer tracer;
 
     private Tracing() {}
 
-    /** From here on spans go to this one. */
+    /** Sends all later spans to this tracer. */
     public static void install(Tracer installed) {
         tracer = installed;
     }
 
-    /** From here on nothing is traced, unless another one was installed meanwhile. */
+    /** Stops tracing, unless another tracer was installed meanwhile. */
     public static void remove(Tracer removed) {
         if (removed.equals(tracer)) {
             tracer = null;

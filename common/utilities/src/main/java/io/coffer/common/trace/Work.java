@@ -7,22 +7,25 @@ import org.slf4j.MDC;
  * The request on whose behalf a thread works. It belongs to one thread at a time: code that hands work to another
  * thread passes {@link #current} along and {@linkplain #enter enters} it there.
  *
- * @param request the id that the client of the request was told; empty for work that no client asked for
+ * @param request the request id that the client receives; empty for work that no client asked for
  * @param span the parent of this work's spans; null if it is not traced
  */
 public record Work(String request, @Nullable TraceParent span, Timing timing) {
     /** The key of the request id in the logging context, as the log's format names it. */
     public static final String LOG_KEY = "request";
 
-    /** Nobody's. */
+    /** The work of a thread that serves no request. */
     public static final Work NONE = new Work("", null);
 
-    /** Ids are a quarter of this; it bounds what another process can put into the log. */
+    /**
+     * The length limit of a request id, which bounds the text that another process can put into the log. Real ids are a
+     * quarter as long.
+     */
     private static final int MAX_REQUEST_CHARS = 64;
 
     private static final ThreadLocal<Work> CURRENT = new ThreadLocal<>();
 
-    /** Until it is closed, on the thread that opened it. */
+    /** A period of work for a request. It must be closed on the thread that opened it. */
     public interface Scope extends AutoCloseable {
         @Override
         void close();
@@ -70,7 +73,7 @@ public record Work(String request, @Nullable TraceParent span, Timing timing) {
         return true;
     }
 
-    /** This thread works for it until the scope is closed, and then for what it worked for before. */
+    /** Makes this the calling thread's work until the scope is closed, which restores the previous work. */
     public Scope enter() {
         Work before = current();
         if (before.equals(this)) {

@@ -37,7 +37,10 @@ public final class HeapPool {
         };
     }
 
-    /** The result is negative while later uses hold their reserves. */
+    /**
+     * Returns the bytes that this use may still take. The result is negative while uses of a higher priority hold their
+     * reserves.
+     */
     public long left(Use use) {
         return limit(use) - held.get();
     }

@@ -12,7 +12,10 @@ import java.time.temporal.ChronoUnit;
  * @param changed the time of the last change of any kind, by which NFS clients validate their caches
  */
 record Attributes(boolean folder, String etag, long size, Instant modified, Instant changed) {
-    /** A prime below the nanoseconds of a second, so that claims at regular intervals do not repeat. */
+    /**
+     * A prime below the number of nanoseconds in a second, so that the fractions that {@link #forNfs} computes at
+     * regular intervals do not repeat.
+     */
     private static final int FRACTIONS = 999_999_937;
 
     static Attributes of(FileEntry entry, Instant now) {
@@ -24,9 +27,11 @@ record Attributes(boolean folder, String etag, long size, Instant modified, Inst
     }
 
     /**
-     * A bucket does not tell whether a folder has changed, so a folder claims a change to NFS clients as often as its listing expires. They watch the
-     * later of its two times. Programs must not notice: tar fails if the change time moves, and rsync compares the seconds of the modification time. So
-     * only the fraction of that second carries the claim. SMB clients need no claim, and Samba would show it as the change time.
+     * Returns the attributes for an NFS client. A bucket does not report whether a folder has changed, so a folder
+     * appears modified each time its cached listing expires. NFS clients watch the later of its two times. Programs
+     * must not notice: tar fails if the change time moves, and rsync compares the seconds of the modification time. So
+     * only the fraction of that second changes. SMB clients do not need this, and Samba would show it as the change
+     * time.
      */
     Attributes forNfs(Instant now) {
         if (!folder) {

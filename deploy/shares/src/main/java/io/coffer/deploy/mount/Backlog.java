@@ -53,7 +53,7 @@ final class Backlog {
         return left;
     }
 
-    /** Takes a locked file. It is retried even if its changes cannot be made durable. */
+    /** Adds a file whose lock the caller holds. Storing it is retried even if its changes cannot be made durable. */
     void add(Inode file, Draft draft) throws IOException {
         if (files.add(file)) {
             metrics.of(file).waiting().increment();

@@ -227,7 +227,10 @@ final class Contents {
         }
     }
 
-    /** A refusal drops the earlier changes too, because the close would otherwise store a part of the file in the place of the old one. */
+    /**
+     * Checks that the store would accept a write. A refusal drops the earlier changes too, because the close would
+     * otherwise replace the old file with a partial file.
+     */
     private void requireRoom(Inode file, Draft draft, boolean wasClean, long start, long end) throws IOException {
         try {
             draft.requireRoom(start, end);
@@ -243,7 +246,10 @@ final class Contents {
         }
     }
 
-    /** A client that has emptied the file, and continues after its changes were lost, would add its bytes to the old content. */
+    /**
+     * Refuses a write to a file whose truncation was lost. The client that emptied the file would otherwise add its
+     * bytes to the old content.
+     */
     private void requireNoLostTruncation(Inode file) throws IOException {
         if (file.draft == null && table.hasTruncation(file.parentId(), file.place.name(), file.attributes.etag())) {
             throw new FileException(
@@ -261,8 +267,8 @@ final class Contents {
     }
 
     /**
-     * Linux's SMB client opens its files again after a crash of the gateway, and continues as if its earlier writes were there. Ending the node fails
-     * all who have the file open now, and nobody who opens it later.
+     * Linux's SMB client opens its files again after a crash of the gateway, and continues as if its earlier writes
+     * were there. Retiring the node fails every handle that is open now, but no later open.
      */
     void requireNoLostChanges(Inode file) throws IOException {
         try (Held _ = Held.node(file)) {
@@ -373,7 +379,11 @@ final class Contents {
         }
     }
 
-    /** An NFS client reports a refusal to its program, so those changes must not take effect later. Changes by SMB are on record, or in a new file. */
+    /**
+     * Drops the changes of an NFS client if the store has refused them at the last close. The client reports the
+     * refusal to its program, so those changes must not take effect later. Changes by SMB are kept; they are recorded
+     * in the node table, or belong to a new file.
+     */
     private void dropChangesByNfs(Inode file) throws IOException {
         try (Held _ = Held.node(file)) {
             Draft draft = file.draft;
@@ -384,7 +394,10 @@ final class Contents {
         }
     }
 
-    /** The kernel has asked for a commit before, so changes that outlast their last writer could not be stored. */
+    /**
+     * Closes a handle. The kernel has already asked for a commit, so changes that remain after the last writer could
+     * not be stored, and go to the backlog.
+     */
     void release(Handle handle) throws IOException {
         Inode file = handle.file();
         file.handles.decrementAndGet();

@@ -77,17 +77,17 @@ final class Draft implements AutoCloseable {
         written.addAll(changes.written());
     }
 
-    /** Needs no lock. */
+    /** Whether the draft waits in the backlog. The caller needs no lock. */
     boolean isWaiting() {
         return waiting;
     }
 
-    /** Needs no lock. */
+    /** Returns the file's size with its changes. The caller needs no lock. */
     long size() {
         return size;
     }
 
-    /** Whether the file has got all the bytes that its writer has announced. It says so only once. */
+    /** Whether the file has got all the bytes that its writer has announced. It returns true only once. */
     boolean hasBecomeComplete() {
         boolean complete = announced > 0 && announced == size && written.encloses(Range.closedOpen(0L, size));
         announced = complete ? 0 : announced;
@@ -209,7 +209,10 @@ final class Draft implements AutoCloseable {
         }
     }
 
-    /** An append that leaves its part rewrites that part instead, so an object never collects more than one part of small pieces. */
+    /**
+     * Whether the change is an append that ends in the part in which it begins. A longer append rewrites that part
+     * instead, so an object never collects more than one part of small pieces.
+     */
     private boolean isShortAppend(Version base) {
         return kept > 0
                 && kept == base.size()

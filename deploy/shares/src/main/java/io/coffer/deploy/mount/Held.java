@@ -20,7 +20,7 @@ final class Held implements AutoCloseable {
         return of(node.paths.readLock());
     }
 
-    /** The same, and excludes other changes of the node. */
+    /** Like {@link #paths}, and also excludes other changes of the node. */
     static Held node(Inode node) {
         return paths(node).and(node.lock);
     }

@@ -57,7 +57,10 @@ final class Inodes {
         }
     }
 
-    /** Ends the number of a place that its file or folder has left. A moved one keeps its row. */
+    /**
+     * Releases the inode number of a path after its file or folder was deleted or moved. A moved file or folder keeps
+     * its row.
+     */
     synchronized void free(Export export, Inode.Place place) throws IOException {
         if (export.isView()) {
             NodeTable.Row row = row(export, place, UNKNOWN);
@@ -71,7 +74,10 @@ final class Inodes {
         }
     }
 
-    /** Tells the other views about a file, if its own user has stored it. A user who may only read changes nothing for others. */
+    /**
+     * Publishes a file's ETag and time to the other views, if this view's user has stored it. A user who may only read
+     * changes nothing for others.
+     */
     void announce(Inode node, Instant now) throws IOException {
         if (node.export.isView() && node.storedHere && node.draft == null && !node.isFolder()) {
             Attributes own = node.attributes;

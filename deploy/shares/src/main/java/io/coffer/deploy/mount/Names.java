@@ -188,7 +188,10 @@ final class Names {
         }
     }
 
-    /** A folder without a marker would vanish with its last entry. That is no reason to fail a change that has been made. */
+    /**
+     * Creates a folder's marker if the folder would otherwise vanish with its last entry. A failure is only logged,
+     * because the change that emptied the folder has already been made.
+     */
     private void keep(Inode folder) throws IOException {
         Folders folders = folder.export.folders();
         try {

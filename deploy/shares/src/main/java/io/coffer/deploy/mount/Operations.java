@@ -111,7 +111,7 @@ final class Operations {
                 if (e.reason() == Reason.FAILED || e.reason() == Reason.NO_SPACE) {
                     LOG.warn("{} has failed: {}", name, e.getMessage());
                 }
-                // A program that is told of two file systems copies the files instead.
+                // EXDEV makes a program such as mv copy the files instead of renaming them.
                 request.reply(e.reason() == Reason.UNSUPPORTED && name.equals("rename") ? EXDEV : errno(e.reason()));
             } catch (CharacterCodingException e) {
                 request.reply(EINVAL);
@@ -148,7 +148,10 @@ final class Operations {
         return request.user() == 0 || request.user() == Mount.OWNER;
     }
 
-    /** Open files need no such check, because their opening had it. */
+    /**
+     * Returns a node after checking that the request's user may access it. Open files skip this check, because it was
+     * made when they were opened.
+     */
     private Inode node(Request request, long id) throws IOException {
         Inode node = tree.node(id);
         node.requireOpenTo(request.user());

@@ -25,7 +25,10 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 final class PartUpload {
     private static final Logger LOG = LoggerFactory.getLogger(PartUpload.class);
 
-    /** A writer waits for a free place, so a close has to wait for no more parts than these. */
+    /**
+     * The most parts that are sent at once. A writer waits for a free slot, so a close waits for at most this many
+     * parts.
+     */
     private static final int PARTS_IN_FLIGHT = 4;
 
     private final Folders folders;
@@ -107,7 +110,7 @@ final class PartUpload {
         }));
     }
 
-    /** Throws a failure of the background once. */
+    /** Throws the failure of a part that was sent in the background. Each failure is thrown only once. */
     void reportFailure() throws FileException {
         CompletableFuture<String> part = failed.getAndSet(null);
         if (part != null) {

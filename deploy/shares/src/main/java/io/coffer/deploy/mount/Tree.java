@@ -367,7 +367,10 @@ final class Tree {
         }
     }
 
-    /** Waits for a listing that is being fetched, which may have missed the change. */
+    /**
+     * Updates an entry in its folder's cached listing, or removes it if {@code entry} is null. It waits for a listing
+     * that is being fetched, which may have missed the change.
+     */
     private void list(Inode.Place place, @Nullable FileEntry entry) {
         Inode folder = place.parent();
         if (folder != null) {

@@ -142,7 +142,7 @@ public enum Daemon {
         return port;
     }
 
-    /** The reasons why it takes no connections on this host; none if it does. */
+    /** Returns the reasons why the daemon accepts no connections on this host; empty if it accepts them. */
     public List<String> problems() {
         if (this == WINBIND) {
             try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(WINBIND_SOCKET))) {

@@ -72,7 +72,7 @@ public final class ShareService implements AutoCloseable, Measured {
                     daemon.configurationFile(state), daemon.configuration(shares, domain, state, graceSeconds));
             servers.add(launch(daemon, domain.isPresent(), state));
             if (daemon == Daemon.WINBIND) {
-                // Samba asks it at its own start.
+                // Samba queries winbind when it starts, so winbind must be ready first.
                 awaitPort(daemon, servers.getLast());
             }
         }

@@ -120,7 +120,7 @@ final class UserSessions implements AutoCloseable {
         return found.find() ? found.group(1).replace("&apos;", "'") : "";
     }
 
-    /** The mount understands the errors of S3. */
+    /** Converts an STS error to an S3 error, because the mount handles only those. */
     private static S3Exception failure(String code, String message) {
         return (S3Exception) S3Exception.builder()
                 .statusCode(REFUSALS.contains(code) ? FORBIDDEN : UNAVAILABLE)

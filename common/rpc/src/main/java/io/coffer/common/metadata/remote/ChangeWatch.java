@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hears of changes from every metaserver that is up. All members of a group announce its changes, so one that hangs hides none. While one of the
- * streams is missing, the changes count as incomplete. Thread-safe.
+ * Receives change notifications from every reachable metaserver. All members of a group announce its changes, so a
+ * member that hangs hides no change. While any stream is missing, the changes count as incomplete. Thread-safe.
  */
 final class ChangeWatch implements Closeable {
     private final Endpoints endpoints;
@@ -30,7 +30,7 @@ final class ChangeWatch implements Closeable {
     private final Semaphore events = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("change-watch").unstarted(this::run);
 
-    /** Used by the thread. */
+    /** The stream of each metaserver. Only the watch's thread uses this map. */
     private final Map<NodeId, Stream> streams = new HashMap<>();
 
     private boolean started;
@@ -115,7 +115,7 @@ final class ChangeWatch implements Closeable {
         private final long beganNanos = System.nanoTime();
         private @Nullable ClientCallStreamObserver<WatchChangesRequest> call;
 
-        /** From the server's first message until the end. */
+        /** Whether the stream has received the server's first message and has not ended. */
         private volatile boolean open;
 
         private volatile boolean ended;

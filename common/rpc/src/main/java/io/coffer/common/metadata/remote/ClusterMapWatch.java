@@ -25,7 +25,7 @@ public final class ClusterMapWatch implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMapWatch.class);
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
 
-    /** The revision of a heartbeat that failed. */
+    /** The value passed to {@link #check} in place of a revision when a heartbeat has failed. */
     static final long UNCHECKED = 0;
 
     private final Endpoints endpoints;
@@ -42,7 +42,7 @@ public final class ClusterMapWatch implements Closeable {
     private @Nullable MapStream followed;
     private long leadersRevision = UNCHECKED;
 
-    // The thread's.
+    // Only the watch's thread uses these fields.
     private int turn;
     private long askFrom;
 
@@ -74,14 +74,15 @@ public final class ClusterMapWatch implements Closeable {
         return Optional.of(map).filter(newest -> newest.revision() >= revision);
     }
 
-    /** Has a listener called with every newer map from now on. */
+    /** Registers a listener, which is called with every newer map from now on. */
     public void listen(Consumer<ClusterMap> listener) {
         listeners.add(listener);
     }
 
     /**
-     * Takes the leader's revision from the answer to a heartbeat. While these arrive, the stream needs few keep-alives, because a server that has
-     * fallen silent is noticed here: it is left when it has sent nothing for a while, although the leader's map was newer at the last heartbeat.
+     * Compares the map with the leader's revision from a heartbeat response. While heartbeats succeed, the stream needs
+     * few keep-alives, because this check detects a silent server: the watch moves to another server if the stream has
+     * been silent for a while although the leader's map was newer at the last heartbeat.
      */
     void check(long revision) {
         lock.lock();

@@ -6,7 +6,7 @@ import io.grpc.ManagedChannelBuilder;
 @FunctionalInterface
 public interface Connector {
     /**
-     * A channel to be built.
+     * Returns a builder for a channel to a metaserver.
      *
      * @param address {@code host:port}
      */

@@ -38,12 +38,15 @@ final class Endpoint {
     private boolean closed;
     private int failures;
 
-    /** Whether it was silent and has not answered since: a stopped process still takes connections, and calls to it would hang. */
+    /**
+     * Whether the server timed out and has not answered since. A stopped process still accepts connections, and calls
+     * to it would hang.
+     */
     private boolean suspect;
 
     private long usableFromNanos;
 
-    /** The use of a channel, until that fails or falls silent. */
+    /** One period of use of a channel, which ends when the channel fails or the server stops answering. */
     static final class Connection {
         private final ManagedChannel channel;
         private final CallGroup calls;
@@ -86,7 +89,7 @@ final class Endpoint {
             return stub;
         }
 
-        /** For other services of the same server. */
+        /** Returns the channel for calls to other services of the same server. */
         Channel channel() {
             return calls;
         }
@@ -105,7 +108,7 @@ final class Endpoint {
         return address;
     }
 
-    /** Whether it is worth a try now. */
+    /** Whether the server may be called now: it is not suspect, and its backoff has passed. */
     boolean isUsable() {
         lock.lock();
         try {
@@ -115,7 +118,7 @@ final class Endpoint {
         }
     }
 
-    /** Whether its last connection has failed, and it has not been heard since. */
+    /** Whether the last connection has failed, and nothing has arrived from the server since. */
     boolean hasFailed() {
         lock.lock();
         try {
@@ -131,7 +134,7 @@ final class Endpoint {
                 : builder;
     }
 
-    /** The connection, made if there is none. Null when closed, or when the address is none. */
+    /** Returns the connection, and opens it if necessary. Null if this endpoint is closed or its address is invalid. */
     @Nullable
     Connection connect() {
         lock.lock();
@@ -156,14 +159,17 @@ final class Endpoint {
                     ticker,
                     time);
         } catch (RuntimeException e) {
-            // The map may name anything; who registered it is to blame, and must not stop the calls to others.
+            // The cluster map may contain an invalid address, which must not stop the calls to other servers.
             LOG.warn("there is no connection to metaserver {}", address, e);
             usableFromNanos = ticker.nanos() + MetadataClientLimits.LONGEST_BACKOFF.toNanos();
             return null;
         }
     }
 
-    /** A connection that now owes an answer: every caller ends with {@link #answered} or {@link #failed}. Null when closed. */
+    /**
+     * Counts a new pending call, and returns its connection. The caller must end the call with {@link #answered} or
+     * {@link #failed}. Null if {@link #connect} returns null.
+     */
     @Nullable
     Connection begin() {
         lock.lock();
@@ -179,7 +185,7 @@ final class Endpoint {
         }
     }
 
-    /** It has answered, whatever the answer. */
+    /** Ends a pending call that the server has answered, even with an error. */
     void answered(Connection from) {
         lock.lock();
         try {
@@ -190,7 +196,7 @@ final class Endpoint {
         }
     }
 
-    /** Something else arrived. */
+    /** Records that a message has arrived, which proves that the server is alive. */
     void heard(Connection from) {
         lock.lock();
         try {
@@ -204,7 +210,7 @@ final class Endpoint {
         }
     }
 
-    /** No answer will come from this connection any more: the next call makes another one, a little later. */
+    /** Ends a pending call and drops its broken connection. The next call reconnects after a backoff. */
     void failed(Connection broken, String why) {
         lock.lock();
         try {
@@ -215,7 +221,7 @@ final class Endpoint {
         }
     }
 
-    /** The same of a connection that owes nothing. */
+    /** Drops a broken connection for a caller that has no pending call on it. */
     void broken(Connection broken, String why) {
         lock.lock();
         try {
@@ -245,8 +251,8 @@ final class Endpoint {
     }
 
     /**
-     * Sends the calls of a silent connection elsewhere, but keeps its channel for the next ping. A server that is merely busy would otherwise get the
-     * handshakes of all its clients on top.
+     * Sends the calls of a silent connection elsewhere, but keeps its channel for the next ping. A server that is
+     * merely busy would otherwise also have to handle new handshakes from all its clients.
      */
     private void abandon(Connection silent) {
         suspect = true;
@@ -255,7 +261,7 @@ final class Endpoint {
         silent.calls.fail(NO_ANSWER);
     }
 
-    /** Looks for calls whose time is up, and asks a silent server whether it is alive. It repeats while answers are owed or the server is suspect. */
+    /** Fails expired calls and pings a silent server. It repeats while calls are pending or the server is suspect. */
     private void tick() {
         Connection asked;
         Duration timeout;

@@ -101,7 +101,7 @@ final class Endpoints {
                 : Optional.of(endpoint(found.address()));
     }
 
-    /** Everybody who may lead the group, the likeliest first. */
+    /** Returns the metaservers that may lead the group, the likeliest first. */
     Set<Endpoint> candidates(GroupId group) {
         Set<Endpoint> candidates = new LinkedHashSet<>();
         Endpoint last = leaders.get(group);

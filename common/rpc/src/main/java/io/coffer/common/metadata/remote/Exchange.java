@@ -65,8 +65,8 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
     }
 
     /**
-     * @param call all but what this stream adds
-     * @param answer gets one answer or one error
+     * @param call the call without its id, timeout, request id and trace, which this method adds
+     * @param answer receives one answer or one error
      */
     void send(Call.Builder call, long timeoutNanos, StreamObserver<Answer> answer) {
         long id = lastId.incrementAndGet();
@@ -97,7 +97,7 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
     }
 
     private static void fail(StreamObserver<Answer> answer, Throwable why) {
-        // Whoever failed asks somebody else, which may take a while.
+        // The caller retries on another server, which may take a while.
         Thread.startVirtualThread(() -> answer.onError(why));
     }
 
@@ -107,8 +107,8 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
         if (message.getAnswersCount() == 1 && message.getSerializedSize() <= MetadataClientLimits.SHORT_ANSWER_BYTES) {
             settle(message.getAnswers(0));
         } else {
-            // One wake for all of them; and a listing takes as long to decode as a hundred small answers, while others
-            // wait for this thread.
+            // One thread wake-up serves the whole batch. A listing is also handed off, because it takes as long to
+            // decode as a hundred small answers and would block the reading thread.
             Thread.startVirtualThread(() -> message.getAnswersList().forEach(this::settle));
         }
     }
@@ -116,7 +116,7 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
     private void settle(CallAnswer one) {
         Pending call = pending.remove(one.getId());
         if (call == null) {
-            return; // nobody waits any more
+            return; // the call has already expired or failed
         }
         switch (one.getWhatCase()) {
             case ANSWER -> {
@@ -140,7 +140,7 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
         caller.onCompleted();
     }
 
-    /** A stream that ends for want of room says nothing of its calls: they may have been carried out. */
+    /** Reports RESOURCE_EXHAUSTED of the stream as UNAVAILABLE, because its calls may have been carried out. */
     @Override
     public void onError(Throwable why) {
         Status status = Status.fromThrowable(why);

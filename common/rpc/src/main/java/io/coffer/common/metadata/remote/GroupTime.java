@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class GroupTime {
     private final AtomicLong latest = new AtomicLong();
 
-    /** @param millis since 1970; 0 from a metaserver that says nothing of it */
+    /** @param millis the reported time since 1970; 0 if the metaserver reports none */
     void told(long millis) {
-        // Many messages tell the same.
+        // Many messages report the same time, so most calls avoid the write.
         if (millis > latest.get()) {
             latest.accumulateAndGet(millis, Math::max);
         }

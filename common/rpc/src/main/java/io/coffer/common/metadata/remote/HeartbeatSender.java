@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends a node's heartbeat to the system group's leader every second. The answer has the cluster's time, and checks the watch of the map. */
+/**
+ * Sends a node's heartbeat to the system group's leader every second. The response carries the cluster's time, and the
+ * map revision by which {@link ClusterMapWatch} detects a stalled stream.
+ */
 public final class HeartbeatSender implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
 
@@ -44,7 +47,7 @@ public final class HeartbeatSender implements Closeable {
 
     private volatile long answeredNanos = System.nanoTime();
 
-    /** Guarded by this. */
+    /** Whether another sender, the carrier, currently sends this sender's heartbeats. Guarded by this. */
     private boolean carried;
 
     /** The last heartbeat that was made for the carrier. Used by the carrier's thread. */
@@ -62,11 +65,12 @@ public final class HeartbeatSender implements Closeable {
     }
 
     /**
-     * Goes on until it is closed, or the node was removed from the cluster.
+     * Starts sending heartbeats, until the sender is closed or the node is removed from the cluster.
      *
-     * @param disks a dataserver's as they are now; returns soon
-     * @param clock is put right
-     * @param removed told, once, that this process is no node of the cluster any more, or doesn't know its version, in words for an operator
+     * @param disks returns the current state of a dataserver's disks; must return quickly
+     * @param clock is corrected with the time in each response
+     * @param removed is called once, with a message for the operator, if this process is no longer a node of the
+     *     cluster or does not know the cluster's version
      */
     public static HeartbeatSender start(
             RemoteMetadataClient client,
@@ -78,7 +82,7 @@ public final class HeartbeatSender implements Closeable {
     }
 
     /**
-     * The same.
+     * Starts sending heartbeats that the caller builds.
      *
      * @param heartbeats makes each heartbeat, given this host's time of day
      */
@@ -107,7 +111,7 @@ public final class HeartbeatSender implements Closeable {
                 Map<HeartbeatSender, Heartbeat> others = collect();
                 Set<HeartbeatSender> aboard = others.keySet();
                 try {
-                    // An old one is worth nothing: the next one goes out in its place.
+                    // A late heartbeat is useless, so it is not retried: the next heartbeat replaces it.
                     TimeReply reply = client.heartbeat(make(), List.copyOf(others.values()))
                             .get(2 * period, TimeUnit.MILLISECONDS);
                     awaitsTime = reply.clusterMillis() <= 0 && answered.getCount() > 0;
@@ -137,7 +141,10 @@ public final class HeartbeatSender implements Closeable {
         }
     }
 
-    /** A role that cannot make its heartbeat in time, or cannot reach a metaserver, is left to itself. So its state is that of no other role. */
+    /**
+     * Collects the heartbeats of the carried roles. A role that cannot build its heartbeat in time, or cannot reach a
+     * metaserver, goes back to sending its own, so that its state does not affect the other roles.
+     */
     private Map<HeartbeatSender, Heartbeat> collect() throws InterruptedException {
         passengers.removeIf(other -> !other.thread.isAlive());
         Map<HeartbeatSender, Heartbeat> made = new HashMap<>();
@@ -180,7 +187,10 @@ public final class HeartbeatSender implements Closeable {
         }
     }
 
-    /** Waits while another sender has the heartbeats accepted. That one reports each failure within two periods. */
+    /**
+     * Waits while a carrier sends this sender's heartbeats successfully. The carrier reports each failure within two
+     * periods.
+     */
     private synchronized void awaitOwnTurn() throws InterruptedException {
         while (carried) {
             wait();

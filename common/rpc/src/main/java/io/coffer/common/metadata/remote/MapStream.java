@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads one stream of map updates, of which the server sends only a few ahead. One thread reads it. */
 final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpdate> {
-    /** Holds what was asked for, and the end. */
+    /** Holds the updates that were requested from the server, and the event that ends the stream. */
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
     private @Nullable ClientCallStreamObserver<WatchMapRequest> call;
@@ -47,17 +47,20 @@ final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpda
         events.add(new Event(null, Status.OK));
     }
 
-    /** Whether nothing has arrived for as long as an unchecked stream may be silent, and all was read. Any thread may ask. */
+    /**
+     * Whether the queue is empty and nothing has arrived for {@link MetadataClientLimits#WATCH_SILENCE}. Any thread may
+     * call it.
+     */
     boolean isSilent() {
         return events.isEmpty() && System.nanoTime() - heardNanos >= MetadataClientLimits.WATCH_SILENCE.toNanos();
     }
 
-    /** Ends the stream for its reader, without blaming the connection. Any thread may call it. */
+    /** Ends the stream for its reader, without marking the connection as broken. Any thread may call it. */
     void leave() {
         events.add(new Event(null, null));
     }
 
-    /** Empty at the end of the stream, and if there is none in time. */
+    /** Returns the next update; empty if the stream has ended or no update arrives in time. */
     Optional<MapUpdate> next(Duration atMost) throws InterruptedException {
         if (end != null || left) {
             return Optional.empty();
@@ -74,12 +77,12 @@ final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpda
         return Optional.ofNullable(event.update());
     }
 
-    /** Why the stream gave no more. */
+    /** Returns the reason why the stream delivered no further update. */
     String failure() {
         return left ? "left" : end == null ? "silent" : end.getCode() + ", " + end.getDescription();
     }
 
-    /** Whether the connection is of no use to others either, rather than that the server ended the stream. */
+    /** Whether the connection itself has failed, and not only this stream. */
     boolean isConnectionBroken() {
         // A server that denies the watch is reachable, and will deny other calls explicitly too.
         return end == null

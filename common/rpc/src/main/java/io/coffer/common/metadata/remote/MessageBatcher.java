@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param <M> the messages of the stream
  */
 public final class MessageBatcher<E extends MessageBatcher.Item, M> {
-    /** A message that has this much is full. */
+    /** The size limit of a message. Only a message with a single item can be larger. */
     private static final int MESSAGE_BYTES = 128 << 10;
 
     private final CallStreamObserver<M> out;
@@ -35,11 +35,11 @@ public final class MessageBatcher<E extends MessageBatcher.Item, M> {
     public interface Item {
         MessageLite content();
 
-        /** It was handed to the connection, or will never be. Called once. */
+        /** Called once, when the item has been handed to the connection or has been dropped. */
         void left();
     }
 
-    /** @param out not started yet, so that it can tell when the other side takes more */
+    /** @param out a stream that has not started yet, because its ready handler can be set only before that */
     public MessageBatcher(CallStreamObserver<M> out, Function<List<E>, M> message) {
         this.out = out;
         this.message = message;
@@ -51,7 +51,10 @@ public final class MessageBatcher<E extends MessageBatcher.Item, M> {
         look();
     }
 
-    /** Does something that sends: in few messages, as far as nothing is on its way when it begins. It should be quick, as everybody else waits for it. */
+    /**
+     * Runs an action that sends several items, and batches them into few messages unless a drain is already running.
+     * The action should be quick, because it delays all other senders.
+     */
     public void together(Runnable sends) {
         boolean first = reasons.getAndIncrement() == 0;
         try {
@@ -63,13 +66,13 @@ public final class MessageBatcher<E extends MessageBatcher.Item, M> {
         }
     }
 
-    /** Ends the stream from this side when everything has left. */
+    /** Completes the stream from this side once all queued items have been sent. */
     public void finish() {
         finishing = true;
         look();
     }
 
-    /** The stream has ended: nothing leaves any more. */
+    /** Records that the stream has ended, and drops the queued items. */
     public void ended() {
         over = true;
         look();
@@ -111,7 +114,7 @@ public final class MessageBatcher<E extends MessageBatcher.Item, M> {
         try {
             out.onNext(message.apply(items));
         } catch (RuntimeException e) {
-            // The stream was cancelled, which its listener hears too.
+            // The stream was cancelled, and gRPC reports that to its listener too.
             over = true;
         }
         items.forEach(Item::left);

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The limits of the metadata client. */
 final class MetadataClientLimits {
-    /** A connection that owes an answer and has been silent for this long is pinged. */
+    /** A connection that has pending calls and has been silent for this long is pinged. */
     static final Duration SILENCE = Duration.ofMillis(500);
 
     /**
@@ -13,10 +13,13 @@ final class MetadataClientLimits {
      */
     static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The same for the further pings of a silent server, for which no call waits. Each that fails is followed by a new connection. */
+    /**
+     * The timeout for further pings of a silent server, for which no call waits. Each failed ping is followed by a new
+     * connection.
+     */
     static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(4);
 
-    /** How often a connection that owes an answer is checked for silence. */
+    /** How often a connection with pending calls is checked for silence. */
     static final Duration TICK = Duration.ofMillis(250);
 
     /** The first pause before a failed server is tried again. */
@@ -32,16 +35,19 @@ final class MetadataClientLimits {
     /** A watch that is silent for this long moves to another server; servers send a keep-alive every second. */
     static final Duration WATCH_SILENCE = Duration.ofSeconds(4);
 
-    /** The same for a watch that heartbeats check, after its first message. Servers send it a keep-alive three times in this period. */
+    /**
+     * The silence limit for a watch that heartbeats check, after its first message. Servers send it a keep-alive three
+     * times in this period.
+     */
     static final Duration CHECKED_WATCH_SILENCE = Duration.ofMinutes(1);
 
     /** The least time between two attempts to watch the changes at one server. */
     static final Duration CHANGES_RETRY = Duration.ofSeconds(2);
 
-    /** Messages of a watch that wait to be taken. */
+    /** The most messages of a watch that may be buffered before the client reads them. */
     static final int WATCH_WINDOW = 8;
 
-    /** How long a heartbeat waits for one that it should carry. */
+    /** How long a sender waits for the heartbeat of another role that it sends along with its own. */
     static final Duration PASSENGER_PATIENCE = Duration.ofMillis(250);
 
     /** The interval between two heartbeats. */
@@ -50,7 +56,7 @@ final class MetadataClientLimits {
     /** How long a process that starts waits for the cluster's time before it goes on with its own. */
     static final Duration CLOCK_PATIENCE = Duration.ofSeconds(5);
 
-    /** An answer that is longer isn't decoded on the thread that reads it. */
+    /** A longer answer is decoded on a separate thread, so that it does not block the thread that reads the stream. */
     static final int SHORT_ANSWER_BYTES = 32 << 10;
 
     private MetadataClientLimits() {}

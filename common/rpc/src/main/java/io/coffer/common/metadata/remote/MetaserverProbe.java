@@ -22,13 +22,14 @@ public final class MetaserverProbe {
 
     private MetaserverProbe() {}
 
-    /** Whether there is one. */
+    /** Whether a metaserver of the caller's cluster answers at the address. */
     public static boolean answers(Connector connector, String address) {
         return ask(connector, address, stub -> stub.ping(PingRequest.getDefaultInstance()) != null);
     }
 
     /**
-     * Whether it knows that the caller is no node of the cluster any more: it was removed, or the metadata were restored without it.
+     * Whether the metaserver knows that the caller is no longer a node of the cluster: the caller was removed, or the
+     * metadata were restored without it.
      *
      * @param revision the revision of a map that contains the caller
      */
@@ -46,7 +47,10 @@ public final class MetaserverProbe {
         });
     }
 
-    /** A server that refuses the caller as removed says yes to both questions. Silence is a no. */
+    /**
+     * Runs a probe on a new channel. Returns true if the server refuses the caller as a removed node, and false after
+     * any other error or a timeout.
+     */
     private static boolean ask(
             Connector connector, String address, Predicate<MetadataGrpc.MetadataBlockingStub> question) {
         ManagedChannel channel = connector

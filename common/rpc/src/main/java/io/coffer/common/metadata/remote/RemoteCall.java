@@ -217,7 +217,7 @@ final class RemoteCall<R extends Reply> {
             last = target.address() + ": " + status.getCode();
             switch (status.getCode()) {
                 case DEADLINE_EXCEEDED, INVALID_ARGUMENT, UNIMPLEMENTED, PERMISSION_DENIED -> {
-                    // It is there; asking others would tell nothing else.
+                    // The server is reachable, and a retry on another server would have the same result.
                     target.answered(connection);
                     fail(target.address() + ": " + status);
                 }

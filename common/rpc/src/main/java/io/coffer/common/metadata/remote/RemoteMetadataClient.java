@@ -163,7 +163,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
                 .thenComposeAsync(
                         reply -> {
                             long revision = reply.map().revision();
-                            // A revision that has fallen belongs to restored metadata.
+                            // A lower revision than before means that the metadata were restored from a backup.
                             Optional<ClusterMap> watched =
                                     revision < known ? Optional.empty() : watch.await(revision, WATCH_PATIENCE);
                             return watched.isPresent()

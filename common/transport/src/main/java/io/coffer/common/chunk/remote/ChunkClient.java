@@ -48,12 +48,12 @@ final class ChunkClient implements AutoCloseable {
         return options;
     }
 
-    /** A permit for each further lane. */
+    /** Returns the semaphore that limits this client's lanes. Each lane takes one permit. */
     Semaphore lanes() {
         return lanes;
     }
 
-    /** To be closed at the end. */
+    /** Registers a channel, which is closed when this client is closed. */
     void add(Channel channel) {
         channels.add(channel);
     }

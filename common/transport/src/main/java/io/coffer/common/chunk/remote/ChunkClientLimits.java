@@ -24,7 +24,10 @@ final class ChunkClientLimits {
     /** How often a connection pings its peer and checks its streams for timeouts. */
     static final Duration TICK = Duration.ofMillis(500);
 
-    /** A connection keeps that pace for this long after a read or write, so that the next one rarely has to wait for a dead peer. */
+    /**
+     * A connection keeps pinging at every {@link #TICK} for this long after a read or write, so that the next request
+     * rarely has to wait for a dead peer.
+     */
     static final Duration IN_USE = Duration.ofSeconds(30);
 
     /** How often an unused connection pings. A server closes it after ten seconds of silence. */

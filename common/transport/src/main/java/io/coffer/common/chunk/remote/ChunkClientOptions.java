@@ -25,7 +25,7 @@ public record ChunkClientOptions(
     public static final ChunkClientOptions DEFAULT = new ChunkClientOptions(
             Duration.ofSeconds(5), Duration.ofSeconds(15), Duration.ofSeconds(30), 128, false, _ -> false);
 
-    /** The same, reading files. */
+    /** Returns a copy that reads chunks on this host directly from the dataserver's files. */
     public ChunkClientOptions readingFiles() {
         return new ChunkClientOptions(readTimeout, writeTimeout, commitTimeout, lanes, true, trusted);
     }

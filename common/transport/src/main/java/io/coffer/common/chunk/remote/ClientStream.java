@@ -49,10 +49,10 @@ abstract class ClientStream {
         throw new ProtocolException("a body where none belongs");
     }
 
-    /** Nothing more comes. May be called when the stream is over already. */
+    /** Ends the stream with an error; no further frame arrives. May be called after the stream has ended. */
     abstract void fail(ChunkException why);
 
-    /** The server says that the caller has a bug. */
+    /** Ends the stream because the server rejected the request as invalid, which indicates a bug in the caller. */
     abstract void refuse(String badRequest);
 
     /** Returns whether the event has ended within a limit, which may grow meanwhile. It runs on the caller's thread. */
@@ -62,7 +62,7 @@ abstract class ClientStream {
             try {
                 CoarseWait.get(event, left);
             } catch (ExecutionException | TimeoutException _) {
-                // The loop's condition tells these apart.
+                // The loop's condition distinguishes a failed event from a timeout.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);

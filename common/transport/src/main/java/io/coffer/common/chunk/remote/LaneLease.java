@@ -16,7 +16,7 @@ final class LaneLease {
         this.lane = lane;
     }
 
-    /** The server's name for the lane. */
+    /** Returns the number by which the server identifies the lane. */
     long number() {
         return number;
     }
@@ -25,7 +25,10 @@ final class LaneLease {
         return lane;
     }
 
-    /** Returns a lane in which no byte is left. One with worn keys is closed, and the next request opens another. */
+    /**
+     * Returns the lane, which must be empty, to its pool. A lane whose TLS keys have reached their byte limit is closed
+     * instead, and the next request opens another.
+     */
     void giveBack() {
         if (lane.isWorn()) {
             discard();

@@ -62,7 +62,7 @@ final class LocalReads implements AutoCloseable {
         DONE,
         /** The bytes aren't in memory. */
         NOT_CACHED,
-        /** They aren't there, or aren't what they should be. */
+        /** The bytes are not at the expected place in the file, or fail verification. */
         UNEXPECTED
     }
 
@@ -115,7 +115,7 @@ final class LocalReads implements AutoCloseable {
         int start = target.position();
         int wanted = target.remaining();
         if (file == null || offset + wanted > place.length()) {
-            return Result.UNEXPECTED; // the dataserver knows what to say to that
+            return Result.UNEXPECTED; // the dataserver reports the proper error
         }
         Result result;
         try {
@@ -124,7 +124,7 @@ final class LocalReads implements AutoCloseable {
                 result = Result.UNEXPECTED;
             }
         } catch (IOException e) {
-            // A disk that fails, or a file that was closed meanwhile; the dataserver finds out which.
+            // The disk has failed, or the file was closed meanwhile. A read through the dataserver shows which.
             LOG.debug("cannot read {} directly: {}", place.path(), e.getMessage());
             files.forget(place.path());
             result = Result.UNEXPECTED;
@@ -199,7 +199,10 @@ final class LocalReads implements AutoCloseable {
         }
     }
 
-    /** Another question to the dataserver has it read the guard, so it is in memory then. */
+    /**
+     * Whether the file begins with the expected guard bytes, read only from the page cache. If they are not cached, the
+     * next request to the dataserver makes it read them into the cache.
+     */
     private static boolean hasGuard(StorageFile file, ByteBuffer guard) throws IOException {
         ByteBuf found = ChunkTransport.ALLOCATOR.directBuffer(guard.remaining());
         try {

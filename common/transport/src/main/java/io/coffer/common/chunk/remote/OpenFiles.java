@@ -21,7 +21,9 @@ final class OpenFiles implements AutoCloseable {
 
     private static final Duration CHECKS = Duration.ofSeconds(1);
 
-    /** The dataserver has just used the file, so its directory is normally in memory. */
+    /**
+     * The time limit for opening a file. The dataserver has just used the file, so its directory is normally cached.
+     */
     private static final Duration OPENING = Duration.ofSeconds(2);
 
     private final IsolatedCalls openings = new IsolatedCalls("open-files", OPENING);
@@ -29,7 +31,7 @@ final class OpenFiles implements AutoCloseable {
     private final long idleNanos;
     private final Reminder reminder = new Reminder(this::closeIdle);
 
-    /** The one that was used longest ago first; guarded by this, as is the rest. */
+    /** The open files, least recently used first. Guarded by this, as are the fields below. */
     private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
 
     private boolean closed;

@@ -89,7 +89,7 @@ final class PeerConnection implements FrameReceiver {
         return lanes;
     }
 
-    /** The server's name for this connection. */
+    /** Returns the number by which the server identifies this connection. */
     long number() {
         return welcome.getNumber();
     }
@@ -111,7 +111,7 @@ final class PeerConnection implements FrameReceiver {
     }
 
     /**
-     * Greets the server once the connection stands with its TLS. On the event loop.
+     * Sends HELLO once the connection and its TLS session are established. Runs on the event loop.
      *
      * @param laneOf the number of the connection whose lane this one becomes, or 0. A lane is never pinged
      */
@@ -138,18 +138,18 @@ final class PeerConnection implements FrameReceiver {
         return closed == null && !retired && lastId.get() < MAX_STREAM_ID;
     }
 
-    /** Has new requests use another connection, and closes this one with its lanes when its requests have ended. */
+    /** Makes new requests use another connection, and closes this one with its lanes when its requests have ended. */
     void retire() {
         retired = true;
         channel.eventLoop().execute(this::wake);
     }
 
-    /** Whether it ended because nothing was heard. */
+    /** Whether the connection was closed because the peer stopped responding. */
     boolean wasSilent() {
         return silent;
     }
 
-    /** How many bytes of a write may be sent before the peer said that it took some. */
+    /** Returns how many bytes of a write may be sent before the peer grants further credit. */
     int window() {
         return welcome.getWindowBytes();
     }
@@ -185,7 +185,10 @@ final class PeerConnection implements FrameReceiver {
         reminder.within(ChunkClientLimits.TICK);
     }
 
-    /** Call it after a frame has shown that the peer is alive. */
+    /**
+     * Lowers the ping rate if the connection has been unused for a while. Call it after a frame has shown that the peer
+     * is alive.
+     */
     private void restIfUnused(long nowNanos) {
         if (resting || retired || nowNanos - usedNanos < ChunkClientLimits.IN_USE.toNanos() || !streams.isEmpty()) {
             return;
@@ -213,7 +216,7 @@ final class PeerConnection implements FrameReceiver {
         return distance;
     }
 
-    /** A host talks to itself from the address it talks to. */
+    /** Whether the peer is on this host, in which case the local and remote addresses are equal. */
     private boolean isSameHost() {
         return channel.localAddress() instanceof InetSocketAddress here
                 && channel.remoteAddress() instanceof InetSocketAddress there
@@ -250,7 +253,7 @@ final class PeerConnection implements FrameReceiver {
         channel.write(frame).addListener(done -> outbound.release(bytes));
     }
 
-    /** The stream is over for its owner; the server is told unless it ended it. */
+    /** Drops a stream that its owner has given up, and sends CANCEL unless the server has already ended the stream. */
     void cancel(ClientStream stream) {
         if (streams.remove(stream.id(), stream) && closed == null) {
             send(OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.CANCEL, stream.id()), true);
@@ -308,7 +311,7 @@ final class PeerConnection implements FrameReceiver {
             throws ProtocolException, InvalidProtocolBufferException {
         ClientStream addressed = streams.get(stream);
         if (addressed == null) {
-            return; // given up meanwhile
+            return; // the caller has cancelled the stream
         }
         boolean over = true;
         if (type == FrameType.FAILED) {
@@ -391,7 +394,7 @@ final class PeerConnection implements FrameReceiver {
         lanes.close();
     }
 
-    /** Ends it, and all streams with it. */
+    /** Closes the connection, and fails all its streams. */
     void close(String why) {
         if (channel.eventLoop().inEventLoop()) {
             closed(why);

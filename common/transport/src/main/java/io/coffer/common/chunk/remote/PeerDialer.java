@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 record PeerDialer(ChunkClient client, DataserverAddress peer) {
     private static final int FLUSHES_TOGETHER = 64;
 
-    /** Is told once how an attempt has ended. After a success, that happens on the connection's event loop, before it reads anything else. */
+    /**
+     * Receives the result of a connection attempt, once. After a success, it is called on the connection's event loop,
+     * before the connection reads anything else.
+     */
     @FunctionalInterface
     interface Outcome {
         /** @param connection null if the attempt has failed for the given reason */
@@ -129,7 +132,10 @@ record PeerDialer(ChunkClient client, DataserverAddress peer) {
         client.add(channel);
     }
 
-    /** The trust of the context goes as far as the cluster and the role: any dataserver could answer. */
+    /**
+     * Whether the peer's certificate names the expected node. The TLS context checks only the cluster and the role,
+     * which any dataserver would pass.
+     */
     private boolean isPeer(SslHandler handler) {
         try {
             return PeerIdentity.of(handler.engine().getSession()).node().equals(peer.node());

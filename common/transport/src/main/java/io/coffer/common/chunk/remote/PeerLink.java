@@ -46,7 +46,7 @@ final class PeerLink {
         this.peer = peer;
     }
 
-    /** The connection, if it stands right now. */
+    /** Returns the connection if it is open now, and otherwise null. */
     @Nullable
     PeerConnection ifConnected() {
         PeerConnection open = current;

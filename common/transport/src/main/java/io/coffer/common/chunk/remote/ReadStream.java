@@ -90,7 +90,7 @@ final class ReadStream extends ClientStream {
         return true;
     }
 
-    /** Compares what is in the buffer now, the read having ended, with the checksums that came with it. */
+    /** Verifies the bytes of a finished read against the checksums that came with them. */
     void verify(ByteBuffer bytes) throws ChunkException {
         ByteBuffer rest = bytes.duplicate();
         int end = rest.limit();

@@ -53,7 +53,7 @@ public final class RemoteBackupDisk implements BackupTarget, LogWriter.Target {
         return call(Backup.Action.GENERATIONS, Backup.newBuilder()).getGenerationsList();
     }
 
-    /** Destroys the backups of this generation, but not its seed. */
+    /** Destroys the backups of this generation, but keeps its seed file. */
     public void clear() throws IOException {
         drop(generation);
     }
@@ -117,7 +117,7 @@ public final class RemoteBackupDisk implements BackupTarget, LogWriter.Target {
         return new Dependencies(name, part(name, 0));
     }
 
-    /** A content that is fetched one part at a time. */
+    /** Reads a backup file from the dataserver, one part at a time. */
     private final class Dependencies extends InputStream {
         private final String name;
         private BackupAnswer answer;

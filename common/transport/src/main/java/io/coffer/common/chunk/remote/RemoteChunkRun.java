@@ -42,7 +42,10 @@ final class RemoteChunkRun extends ClientStream implements ChunkRun {
     private final CompletableFuture<ChunkMessages.Run> answer = new CompletableFuture<>();
     private volatile @Nullable Exception failure;
 
-    /** The last block that was received, if it was not wanted as a whole. The fields from here on are the caller's. */
+    /**
+     * The last block that was received, if it was not wanted as a whole. Only the caller's thread uses this field and
+     * those below.
+     */
     private final HeldBuffer block = new HeldBuffer(BLOCK);
 
     /** The offset of the lane's next byte in the chunk. */
@@ -171,7 +174,10 @@ final class RemoteChunkRun extends ClientStream implements ChunkRun {
         return false;
     }
 
-    /** A server writes to the lane only after its answer, so a refusal leaves the lane empty. Timeouts are UNAVAILABLE, and prove nothing. */
+    /**
+     * Fails the read, and returns the lane to its pool after a refusal: a server writes to the lane only after its
+     * answer, so the lane is then empty. UNAVAILABLE includes timeouts, after which the lane may hold bytes.
+     */
     @Override
     void fail(ChunkException why) {
         if (!answer.isDone() && why.error() != ChunkError.UNAVAILABLE) {

@@ -34,7 +34,7 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable, Meas
     private final @Nullable ChunkStore local;
     private final ChunkClient client;
 
-    /** Changed under their lock; of nodes that are in the map that was looked at last. */
+    /** The stores of the nodes in the most recently read cluster map. Changed only under this field's lock. */
     private final Map<NodeId, RemoteChunkStore> stores = new ConcurrentHashMap<>();
 
     private long seenRevision = -1;
@@ -53,7 +53,7 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable, Meas
             @Nullable ChunkStore local,
             @Nullable ChunkTls tls) {}
 
-    /** @param maps the map as it is known now; asked often, so it must be quick */
+    /** @param maps returns the current cluster map; it is called often, so it must be quick */
     public RemoteChunkStores(Supplier<ClusterMap> maps, Caller caller, ChunkClientOptions options) {
         this.maps = maps;
         this.self = caller.node();

@@ -56,7 +56,7 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
     /** Completed by a credit or a failure, and replaced before each wait. */
     private volatile CompletableFuture<Void> changed = new CompletableFuture<>();
 
-    /** The fields from here on are the caller's. */
+    /** Collects short pieces for the lane. Only the caller's thread uses this field and those below. */
     private final HeldBuffer collected = new HeldBuffer(2 * MIN_LANE_BYTES);
 
     private Supplier<Duration> patience;
@@ -198,7 +198,10 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
         return bytes;
     }
 
-    /** A stall that ends before the timeout says nothing about the node's other disks. */
+    /**
+     * Waits until more bytes can be sent. If the caller's patience is shorter than the write timeout, a stall is
+     * reported as OVERLOADED, because it says nothing about the node's other disks.
+     */
     private void awaitRoom(CompletableFuture<Void> room) throws ChunkException {
         flush();
         if (!await(room, System.nanoTime(), patience)) {
@@ -255,7 +258,7 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
         }
     }
 
-    /** After a commit, nothing: its outcome is on its way. */
+    /** Abandons the write. It does nothing after a commit, whose result is still to arrive. */
     @Override
     public void close() {
         abandon();
@@ -298,7 +301,7 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
         failure.compareAndSet(null, why);
         changed.complete(null);
         if (lease != null) {
-            // A node that refuses writes would get a handshake for each.
+            // Without the pause, each write that the node refuses would cost a handshake for a new lane.
             connection.lanes().pause();
             lease.discard();
         }

@@ -149,7 +149,7 @@ public final class ChunkCodec {
         return failure(code(failure.error()), String.valueOf(failure.getMessage()));
     }
 
-    /** The caller's bug. */
+    /** Builds the failure for an invalid request, which indicates a bug in the caller. */
     public static ChunkMessages.Failure badRequest(String message) {
         return failure(ChunkErrorCode.BAD_REQUEST, message);
     }
@@ -188,7 +188,7 @@ public final class ChunkCodec {
         return m.build();
     }
 
-    /** @throws IllegalArgumentException if it can't be */
+    /** @throws IllegalArgumentException if the offset, length, checksums or guard are implausible */
     public static LocatedChunk decode(ChunkMessages.Located m) {
         int[] checksums =
                 m.getChecksumsList().stream().mapToInt(Integer::intValue).toArray();
@@ -213,7 +213,7 @@ public final class ChunkCodec {
         return m.getError() == ChunkErrorCode.BAD_REQUEST;
     }
 
-    /** An error that this side doesn't know counts as UNAVAILABLE, which everybody can handle. */
+    /** An error that this side doesn't know counts as UNAVAILABLE, which every caller can handle. */
     public static ChunkException decode(ChunkMessages.Failure m) {
         ChunkError error = switch (m.getError()) {
             case NOT_FOUND -> ChunkError.NOT_FOUND;

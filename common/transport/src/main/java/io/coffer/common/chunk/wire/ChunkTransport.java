@@ -18,7 +18,7 @@ public final class ChunkTransport {
 
     private ChunkTransport() {}
 
-    /** Reads as much at a time as the last reads found. */
+    /** Returns an allocator that adapts the size of each socket read to the sizes of the recent reads. */
     public static AdaptiveRecvByteBufAllocator readSizes() {
         return new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, MAX_READ_BYTES);
     }

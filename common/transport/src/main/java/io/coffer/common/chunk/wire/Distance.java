@@ -9,7 +9,10 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
-/** Tells how far away the peer of a connection is. The kernel's shortest round trip decides, because load cannot lengthen it. */
+/**
+ * Measures the round-trip time to the peer of a connection. The kernel's shortest round trip decides, because load
+ * cannot lengthen it.
+ */
 public final class Distance {
     /** Below this round trip, a window of one MiB carries more than a stream can process. */
     private static final Duration FAR = Duration.ofNanos(500_000);

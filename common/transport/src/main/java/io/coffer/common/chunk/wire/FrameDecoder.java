@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cuts what arrives into frames. Heads are gathered, in memory that their type bounds; bodies are passed on in the buffers they were read
- * into, as they come.
+ * Splits the incoming bytes into frames. A frame's head is buffered, up to the limit for its type. Its body is passed
+ * on as it arrives, in the buffers into which it was read.
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(FrameDecoder.class);
@@ -29,7 +29,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private String why = "the peer closed the connection";
     private boolean over;
 
-    /** @param sender whose frames arrive */
+    /** @param sender the side of the connection whose frames are decoded */
     public FrameDecoder(FrameType.Sender sender, FrameReceiver receiver) {
         this.sender = sender;
         this.receiver = receiver;

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 
-/** Writes frames: head and body as the two buffers they are, so that no byte of a body is copied here. */
+/** Writes a frame's head and body as two separate buffers, so that the body is not copied here. */
 @ChannelHandler.Sharable
 public final class FrameEncoder extends ChannelOutboundHandlerAdapter {
     public static final FrameEncoder INSTANCE = new FrameEncoder();

@@ -18,14 +18,14 @@ public interface FrameReceiver {
     /**
      * The next bytes of the body of the frame that began last.
      *
-     * @param piece still the caller's: retain it to keep it
+     * @param piece remains owned by the caller, so retain it to keep it
      * @param last whether the frame ends with it
      */
     void body(ByteBuf piece, boolean last) throws ProtocolException;
 
-    /** Nothing more comes for the moment. */
+    /** Called when no further bytes are available for the moment. */
     void pause();
 
-    /** The connection is over, whether by the peer, the network or this side. Called once. */
+    /** Called once when the connection has ended, whether the peer, the network or this side ended it. */
     void closed(String why);
 }

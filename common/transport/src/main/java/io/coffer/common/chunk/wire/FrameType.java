@@ -27,7 +27,7 @@ public enum FrameType {
     REPAIR(21, Sender.CLIENT, Bounds.SMALL_HEAD, 0),
     BACKUP(22, Sender.CLIENT, Bounds.BODY + Bounds.SMALL_HEAD, 0);
 
-    /** The longest body, in bytes; a body of a read ends at such a border of its chunk. */
+    /** The longest body, in bytes. The bodies of a read are split at multiples of this offset in the chunk. */
     public static final int MAX_BODY_BYTES = Bounds.BODY;
 
     private static final FrameType[] BY_CODE = byCode();
@@ -37,23 +37,23 @@ public enum FrameType {
     private final int maxHeadBytes;
     private final int maxBodyBytes;
 
-    /** Which side sends it. */
+    /** The side of a connection that sends a frame. */
     public enum Sender {
         CLIENT,
         SERVER
     }
 
-    /** In bytes. */
+    /** The size limits of frame heads and bodies, in bytes. */
     private static final class Bounds {
         static final int SMALL_HEAD = 4 << 10;
 
         /** The checksums of a chunk of the greatest length are 4 KiB. */
         static final int COMMIT_HEAD = 8 << 10;
 
-        /** 1000 chunks. */
+        /** Large enough for a request to delete 1,000 chunks. */
         static final int DELETE_HEAD = 128 << 10;
 
-        /** A list of 10,000. */
+        /** Large enough for a listing of 10,000 chunks. */
         static final int ANSWER_HEAD = 2 << 20;
 
         static final int BODY = 256 << 10;
@@ -90,7 +90,7 @@ public enum FrameType {
         return maxBodyBytes;
     }
 
-    /** Null if there is none. */
+    /** Returns the type with this code, or null if the code is unknown. */
     static @Nullable FrameType of(int code) {
         return code > 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }

@@ -17,15 +17,23 @@ final class LaneBuffers {
     private static final int IPPROTO_TCP = 6;
     private static final int TCP_WINDOW_CLAMP = 10;
 
-    /** Linux doubles it, to the window of a write in frames. A longer backlog would delay the commit on a slow disk. */
+    /**
+     * The receive buffer for a near peer. Linux doubles it, which matches the window of a write in frames. A longer
+     * backlog would delay the commit on a slow disk.
+     */
     private static final int NEAR_RECEIVE_BYTES = 512 << 10;
 
-    /** Only bytes in flight can fill it, because the unsent ones have their own limit. */
+    /**
+     * The send buffer for a distant peer. Only bytes in flight can fill it, because unsent bytes have their own limit.
+     */
     private static final int FAR_SEND_BYTES = 32 << 20;
 
     private static final int NEAR_UNSENT_BYTES = 256 << 10;
 
-    /** Acknowledgements from afar come in bursts, and the writer may be busy with another member then. */
+    /**
+     * The limit on unsent bytes for a distant peer. Its acknowledgements come in bursts, during which the writer may be
+     * busy with another member of the volume.
+     */
     private static final int FAR_UNSENT_BYTES = 1 << 20;
 
     private static final boolean FIXES_RECEIVE =

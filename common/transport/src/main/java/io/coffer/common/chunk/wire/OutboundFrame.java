@@ -30,7 +30,7 @@ public final class OutboundFrame extends AbstractReferenceCounted {
 
     /**
      * @param head null for none
-     * @param body is the frame's from here on
+     * @param body is owned by the frame after this call
      */
     public static OutboundFrame of(
             ByteBufAllocator allocator, FrameType type, int stream, @Nullable MessageLite head, ByteBuf body) {
@@ -60,7 +60,10 @@ public final class OutboundFrame extends AbstractReferenceCounted {
         return front;
     }
 
-    /** Both are the caller's then, and this is over. */
+    /**
+     * Hands the buffer with the header and head to the caller, who also takes the body. The frame must not be used
+     * afterwards.
+     */
     ByteBuf takeFront() {
         return front.retain();
     }

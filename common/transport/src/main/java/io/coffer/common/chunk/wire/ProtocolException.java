@@ -1,6 +1,6 @@
 package io.coffer.common.chunk.wire;
 
-/** The peer said something that isn't the protocol: the connection is of no use any more. */
+/** The peer has violated the protocol, so the connection cannot be used any more. */
 public final class ProtocolException extends Exception {
     public ProtocolException(String message) {
         super(message);

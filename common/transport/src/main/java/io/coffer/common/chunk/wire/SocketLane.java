@@ -41,7 +41,10 @@ public final class SocketLane implements Lane, EpollIoHandle {
 
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /** Guarded by this, as is all that follows. Its number may belong to another socket as soon as it is closed. */
+    /**
+     * The lane's socket, whose descriptor number may be reused as soon as it is closed. Guarded by this, as are the
+     * fields below.
+     */
     private final Socket socket;
 
     private @Nullable IoRegistration registration;

@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
  * full they are dropped, so that a slow collector, or none, costs requests nothing. Thread-safe.
  */
 public final class OtlpTracer implements Tracer, AutoCloseable {
-    /** Waiting spans; each takes about a kilobyte. */
+    /** The most spans that wait to be sent. Each takes about a kilobyte. */
     private static final int QUEUE_SPANS = 4096;
 
-    /** Sent at once. */
+    /** The most spans that are sent in one request. */
     private static final int BATCH_SPANS = 512;
 
     /** The longest attribute value, which may come from a client; the rest is cut off. */
@@ -51,22 +51,23 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
     /** The path for traces below the endpoint. */
     private static final String PATH = "/v1/traces";
 
-    /** How the address ends at collectors with a path of their own, such as {@code /api/v0.2/traces}. */
+    /** The suffix of an endpoint that already includes its path for traces, such as {@code /api/v0.2/traces}. */
     private static final String LAST = "/traces";
 
     private final SdkTracerProvider provider;
     private final io.opentelemetry.api.trace.Tracer tracer;
 
     /**
-     * Where spans go, and who sends them.
+     * The collector that receives the spans, and the identity of this process.
      *
      * @param endpoint the collector's OTLP base address, such as {@code http://collector:4318}, to which the path for
      *     traces is appended. One that ends in {@code /traces} is the whole address.
-     * @param sample the part of the traces that begin here, 0 to 1; a trace that a client began is as the client wants it
+     * @param sample the sampled fraction of the traces that begin here, 0 to 1; a trace that a client began follows the
+     *     client's sampling decision
      * @param service the kind of this process
-     * @param instance which one
-     * @param headers is asked for each batch
-     * @param authorities null for those of the Java runtime
+     * @param instance the name of this process among those of its kind
+     * @param headers returns the HTTP headers, and is called for each batch
+     * @param authorities the trusted authorities; null for those of the Java runtime
      */
     public record Settings(
             URI endpoint,
@@ -197,7 +198,7 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
         }
     }
 
-    /** Sends what waits, unless that takes too long. */
+    /** Sends the queued spans, and waits a limited time for that. */
     @Override
     public void close() {
         provider.shutdown().join(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
