@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 public record SharedAddress(String address, int routerId, long changedMillis, List<Candidate> candidates) {
     public static final int MAX_ROUTER_ID = 255;
 
-    /** The holder sends a packet to each candidate every second. Further gateways stand aside. */
+    /**
+     * The most candidates of an address, because the holder sends a packet to each of them every second. Further
+     * gateways do not take part.
+     */
     public static final int MAX_CANDIDATES = 32;
 
     private static final Pattern FORM = Pattern.compile("((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})");
@@ -53,8 +56,8 @@ public record SharedAddress(String address, int routerId, long changedMillis, Li
     }
 
     /**
-     * Enters one gateway's own state. It also drops the gateways that have left the cluster, and the claims of those that are down, which cannot do so
-     * themselves.
+     * Records the state that a gateway reports about itself. It also drops the gateways that have left the cluster, and
+     * the claims of those that are down, because they cannot withdraw them themselves.
      *
      * @param own empty if the gateway cannot hold the address
      */

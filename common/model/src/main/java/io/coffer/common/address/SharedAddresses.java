@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The endpoint that survives a host. Layout: {@code docs/internals/formats/shared-addresses.md}. The methods that change it refuse bad input with an
+ * The DNS name and the floating addresses that keep the cluster's endpoint reachable when a host fails. Layout:
+ * {@code docs/internals/formats/shared-addresses.md}. The methods that change it refuse bad input with an
  * {@link IllegalArgumentException}.
  *
  * @param name in lower case; empty if there is none
@@ -29,7 +30,10 @@ public record SharedAddresses(String name, List<SharedAddress> addresses) {
     public static final SharedAddresses NONE = new SharedAddresses("", List.of());
     public static final int MAX_ADDRESSES = 16;
 
-    /** It leaves room for the wildcard, and its last label cannot be taken for a part of an address. */
+    /**
+     * A valid shared name. Its length leaves room for a wildcard prefix, and its last label begins with a letter, so
+     * that the name cannot be mistaken for an IP address.
+     */
     private static final Pattern NAME =
             Pattern.compile("(?=.{1,251}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -56,7 +60,10 @@ public record SharedAddresses(String name, List<SharedAddress> addresses) {
         return new SharedAddresses(lower, addresses);
     }
 
-    /** Refuses a host name that has another use, if S3 would take it for the shared name or for a bucket below it. */
+    /**
+     * Refuses a host name for another purpose if it is the shared name or lies below it, because S3 would take it for
+     * its endpoint or for a bucket.
+     */
     public void requireOutsideName(String host) {
         if (!name.isEmpty() && ("." + host.toLowerCase(Locale.ROOT)).endsWith("." + name)) {
             throw new IllegalArgumentException(
@@ -107,8 +114,9 @@ public record SharedAddresses(String name, List<SharedAddress> addresses) {
     }
 
     /**
-     * The candidates of an address, the preferred one first. Each address begins at another place of one common order, because the gateways arrive at
-     * each address in a different order.
+     * The candidates of an address, the preferred one first. All addresses rotate one common order of the gateways,
+     * each by a different amount. Their own lists would not do, because the gateways arrive at each address in a
+     * different order.
      */
     public List<SharedAddress.Candidate> preference(SharedAddress address) {
         List<NodeId> common = addresses.stream()

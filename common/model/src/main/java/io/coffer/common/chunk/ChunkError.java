@@ -22,6 +22,6 @@ public enum ChunkError {
     OVERLOADED,
     /** The node didn't answer in time. */
     UNAVAILABLE,
-    /** A remote tier has the bytes, but they must be restored there first. No dataserver answers so. */
+    /** A remote tier has the bytes, but they must be restored there first. A dataserver never returns this error. */
     ARCHIVED
 }

@@ -12,7 +12,8 @@ public interface ChunkRun extends AutoCloseable {
     /**
      * Fills the target with verified bytes that the run {@linkplain #has has}. After a failure the run can only be closed.
      *
-     * @param patience the longest wait. It is asked again when that time is over, so it may grow
+     * @param patience supplies the longest time to wait. It is called again when that time is over, so the limit may
+     *     grow
      */
     void read(long offset, ByteBuffer target, Supplier<Duration> patience) throws ChunkException;
 

@@ -13,18 +13,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores the chunks on one node's disks. It is called directly within a process or over the network. Thread-safe. */
 public interface ChunkStore {
-    /** Chunks of a page. */
+    /** The most chunks in one page of a listing. */
     int MAX_PAGE = 10_000;
 
-    /** Chunks deleted with one call. */
+    /** The most chunks that one call deletes. */
     int MAX_DELETES = 1000;
 
-    /** Chunks looked up with one call. Their addresses fit the frame that all releases accept. */
+    /** The most chunks that one call looks up. Their addresses fit the frame that all releases accept. */
     int MAX_LOOKUPS = 50;
 
     /**
-     * For so long after it has asked for a commit, a writer may rely on the answer. If its write counts only later, it asks whether the chunk is
-     * still there. A disk that may have lost chunks waits as long before it compares itself, so one of the two notices a loss.
+     * The time after requesting a commit for which a writer may rely on the answer. If the write reaches its quorum
+     * later, the writer checks that the chunk is still there. A disk that may have lost chunks waits equally long
+     * before it compares itself with the other members, so either the writer or the disk notices a loss.
      */
     Duration COMMIT_LEASE = Duration.ofSeconds(1);
 
@@ -102,7 +103,8 @@ public interface ChunkStore {
     boolean has(ChunkAddress chunk) throws ChunkException;
 
     /**
-     * Returns those of some chunks that {@link #has} denies. A damaged chunk counts as present, because its node repairs it anyway.
+     * Returns the given chunks for which {@link #has} is false. A damaged chunk counts as present, because its node
+     * repairs it anyway.
      *
      * @param chunks 1 to {@value #MAX_LOOKUPS} chunks of one disk
      */
@@ -123,8 +125,8 @@ public interface ChunkStore {
     }
 
     /**
-     * Tells the node that one of its members should have a chunk and lacks it. The node gets it from another member later, if it is so. A
-     * store that doesn't repair does nothing.
+     * Reports to the node that one of its members lacks a chunk that it should have. If the node confirms this, it
+     * later copies the chunk from another member. A store that doesn't repair does nothing.
      */
     default void reportMissing(ChunkAddress chunk) throws ChunkException {}
 
@@ -158,7 +160,7 @@ public interface ChunkStore {
      */
     void fence(DiskId disk, VolumeId volume, long epoch) throws ChunkException;
 
-    /** The disk's state and space as it is now. */
+    /** The current state and space of each disk of the node. */
     List<DiskStatus> disks() throws ChunkException;
 
     /** The drives and sensors of the node's host. */
@@ -180,7 +182,7 @@ public interface ChunkStore {
         return UNKNOWN;
     }
 
-    /** The disks on which upkeep has used up its share while clients want the rest. */
+    /** The disks on which background work has used up its share of the disk's time while clients need the remainder. */
     default Set<DiskId> crowdedDisks() throws ChunkException {
         return Set.of();
     }

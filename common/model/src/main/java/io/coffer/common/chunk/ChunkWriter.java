@@ -11,8 +11,8 @@ import java.util.function.Supplier;
  */
 public interface ChunkWriter extends AutoCloseable {
     /**
-     * Completes when the store has room reserved; fails with {@link ChunkException} when it refused. Nobody has to wait for it: bytes may
-     * be on their way before.
+     * Completes when the store has reserved room, and fails with {@link ChunkException} if it has refused. The caller
+     * may start writing without waiting for it.
      */
     default CompletableFuture<Void> opened() {
         return CompletableFuture.completedFuture(null);

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param failure why it may still be there, or null
  */
 public record Deletion(boolean existed, @Nullable ChunkException failure) {
-    /** It was there, and isn't any more. */
+    /** The chunk existed and was deleted. */
     public static final Deletion DELETED = new Deletion(true, null);
 
-    /** It wasn't there. */
+    /** The chunk did not exist. */
     public static final Deletion ABSENT = new Deletion(false, null);
 
     public static Deletion failed(ChunkException failure) {

@@ -23,7 +23,7 @@ import java.util.Map;
  * @param members the bytes of each volume that has any on the disk
  * @param accessMicros the recent time that the disk has needed for one access; 0 if it is unknown
  * @param diskClass the class that the disk remembers, which counts only at its first registration and in a restore
- * @param backing tells which disks of the node fail together
+ * @param backing identifies the underlying drive, which shows the disks of the node that fail together
  */
 public record DiskStatus(
         DiskId disk,

@@ -14,6 +14,6 @@ import java.nio.ByteBuffer;
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
 public record LocatedChunk(String path, long offset, long length, int[] checksums, ByteBuffer guard) {
-    /** Fewer could be those of another file. */
+    /** The minimum length of a guard, because a shorter one could also match another file. */
     public static final int MIN_GUARD_BYTES = 64;
 }

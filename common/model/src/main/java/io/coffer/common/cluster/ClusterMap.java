@@ -109,7 +109,10 @@ public record ClusterMap(
         return resolve(table().byDisk.get(disk));
     }
 
-    /** The same for all disks of a node. */
+    /**
+     * The volumes that have a member on any disk of a node, or one that is moving away from such a disk, in ascending
+     * order.
+     */
     public List<Volume> volumesOn(NodeId node) {
         return resolve(table().byNode.get(node));
     }

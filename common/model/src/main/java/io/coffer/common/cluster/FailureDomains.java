@@ -23,7 +23,10 @@ public final class FailureDomains {
     /** For each disk, the numbers of its domains from the widest level to the narrowest. */
     private final Map<DiskId, int[]> domains = new HashMap<>();
 
-    /** The disks that placement waits for instead of crowding members together: all except those of lost nodes that an operator drains. */
+    /**
+     * The disks that placement waits for instead of crowding members together: all disks except those of lost nodes
+     * that an operator drains.
+     */
     private final List<DiskId> expected = new ArrayList<>();
 
     /** The disks that accept members now, or will when their node returns from a short absence. */
@@ -33,7 +36,7 @@ public final class FailureDomains {
 
     private final ClusterMap map;
 
-    /** Null if the disks of all classes and sites count. */
+    /** Selects the disks that count; null if the disks of all classes and sites count. */
     private final @Nullable DiskFilter filter;
 
     public FailureDomains(ClusterMap map) {
@@ -232,7 +235,10 @@ public final class FailureDomains {
                 .sum();
     }
 
-    /** The same with a maximum for each drive too. */
+    /**
+     * Counts the members of one volume that fit on some disks, given a maximum for each domain of the level and for
+     * each drive.
+     */
     int room(FailureDomain level, int maxPerDomain, int maxPerDrive, Collection<DiskId> disks) {
         if (withSharedDrives.isEmpty()) {
             return room(level, maxPerDomain, disks);

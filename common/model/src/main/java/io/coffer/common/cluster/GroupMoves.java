@@ -36,7 +36,10 @@ public final class GroupMoves {
     /** Every group counts as this much larger and busier than it is, so that small and idle groups spread by their number. */
     public static final GroupLoad BASE = new GroupLoad(1L << 30, 1000);
 
-    /** At most so many groups for each metaserver share the requests of the base, because thousands of idle groups would hide a busy one. */
+    /**
+     * The number of groups per metaserver that count with the full request rate of {@link #BASE}. With more groups that
+     * rate is scaled down, because thousands of idle groups would otherwise hide a busy one.
+     */
     private static final double BASE_GROUPS_PER_METASERVER = 4;
 
     /** After a move, the target must stay below this share of the source's former load, so that small changes do not reverse it. */
@@ -126,12 +129,18 @@ public final class GroupMoves {
             return sharing(group, from, to, level) - sharing(group, from, from, level);
         }
 
-        /** Whether the member goes to another site without a gain, which can take the group's majority there. */
+        /**
+         * Whether the member moves to another site without improving the spread over sites. Such a move can shift the
+         * group's majority to that site.
+         */
         boolean swapsSites() {
             return from.domains[SITE] != to.domains[SITE] && crowding(SITE) == 0;
         }
 
-        /** Whether the target can take the member, which comes no closer to the others. */
+        /**
+         * Whether the target can take the member, and the move brings the member no closer to the group's other
+         * members.
+         */
         boolean fits() {
             return crowding(RACK) <= 0
                     && crowding(HOST) <= 0
@@ -221,7 +230,10 @@ public final class GroupMoves {
         return from != null && to != null && takesMembers(to) && !to.isInMaintenance() && mayLeave(map, group, from);
     }
 
-    /** The replacement of an absent member only helps, so it does not wait for the other members. */
+    /**
+     * Whether a member may leave its group now. An absent member that is being drained always may, because replacing it
+     * only helps. Any other member waits until the remaining ones are healthy.
+     */
     private static boolean mayLeave(ClusterMap map, MetadataGroup group, Node from) {
         return from.draining() && from.state() != Node.State.UP || othersAreHealthy(map, group, from.id());
     }
@@ -285,7 +297,10 @@ public final class GroupMoves {
                                 .thenComparing(Candidate::to, bestFirst(group, from)));
     }
 
-    /** The number of moves counts before the load, because one empty metaserver would otherwise receive all members of a lost one. */
+    /**
+     * Orders the targets for a member, the best first. The number of moves counts before the load, because one empty
+     * metaserver would otherwise receive all members of a lost one.
+     */
     private static Comparator<Server> bestFirst(Group group, @Nullable Server leaving) {
         return Comparator.<Server>comparingInt(to -> sharing(group, leaving, to, HOST))
                 .thenComparingInt(to -> sharing(group, leaving, to, RACK))
@@ -294,7 +309,10 @@ public final class GroupMoves {
                 .thenComparing(BY_LOAD);
     }
 
-    /** A group of four or six tolerates as many failures with one member less. */
+    /**
+     * Whether a member can leave without a replacement. A group of four or six tolerates as many failures with one
+     * member less.
+     */
     private boolean isSurplus(MetadataGroup group, NodeId leaving) {
         int size = group.members().size();
         return size > GroupSize.FOR_ONE_LOSS && size % 2 == 0 && othersAreHealthy(map, group, leaving);
@@ -350,7 +368,10 @@ public final class GroupMoves {
                 });
     }
 
-    /** The system group does not move for load, because the configurations of the other nodes name its members. */
+    /**
+     * The moves from a metaserver that would even out the load. They exclude the system group, because the
+     * configurations of the other nodes name its members.
+     */
     private Stream<Candidate> balancing(Server from) {
         double limit = WORTHWHILE * from.load;
         return racksNear(from)

@@ -96,7 +96,10 @@ public final class GroupSites {
                 .findFirst();
     }
 
-    /** Only tolerating the loss of another site is worth tolerating fewer losses of racks or hosts. */
+    /**
+     * Whether a move is acceptable for the group's fault tolerance. It may lower the tolerated losses of racks or hosts
+     * only if it raises the tolerated losses of sites.
+     */
     private static boolean keepsTolerance(List<Node> before, List<Node> after) {
         return tolerance(after, FailureDomain.SITE) > tolerance(before, FailureDomain.SITE)
                 || GroupMoves.LEVELS.stream().allMatch(level -> tolerance(after, level) >= tolerance(before, level));

@@ -84,7 +84,7 @@ public record Member(
         return new Member(node, disk, millis, previous, previousComplete, missedWrites, rebalancing);
     }
 
-    /** The successor of this current member when it is rebalanced to another disk. */
+    /** The member that replaces this current member when rebalancing moves it to another disk. */
     public Member rebalancedTo(Location target) {
         return new Member(target.node(), target.disk(), BEHIND_FROM_THE_START, location(), true, false, true);
     }

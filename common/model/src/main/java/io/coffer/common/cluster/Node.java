@@ -33,7 +33,10 @@ public record Node(
     /** The names that fit into host names, labels of metrics and file names. */
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,62}");
 
-    /** Ends the name and the location of a node whose successor has taken them. No configuration can contain it. */
+    /**
+     * The suffix that is added to the name and the location of a node when its successor takes them over. No
+     * configuration can contain it.
+     */
     public static final String SUPERSEDED = "~old";
 
     /** The service that a node provides. */
@@ -181,7 +184,10 @@ public record Node(
         return isDeparting() && location.contains(SUPERSEDED);
     }
 
-    /** True until the leader of the system group has ended the maintenance, so that only one clock decides. */
+    /**
+     * Whether the node is in maintenance. This stays true until the leader of the system group ends the maintenance, so
+     * that only one clock decides.
+     */
     public boolean isInMaintenance() {
         return maintenanceUntilMillis != 0;
     }

@@ -40,7 +40,7 @@ final class OrderedMap<K, V> extends AbstractMap<K, V> {
         this.size = size;
     }
 
-    /** Copies a map unless it is one of these already. */
+    /** Copies a map, unless it is already an {@code OrderedMap}. */
     @SuppressWarnings("unchecked") // Java has no generic arrays.
     static <K, V> OrderedMap<K, V> of(Map<K, V> map) {
         if (map instanceof OrderedMap<K, V> ordered) {
@@ -111,7 +111,7 @@ final class OrderedMap<K, V> extends AbstractMap<K, V> {
         return value == null ? rest : new Link<>(hash, key, value, rest);
     }
 
-    @SuppressWarnings("ReferenceEquality") // Sharing is identity.
+    @SuppressWarnings("ReferenceEquality") // Shared pages are the same array, so references are compared.
     private boolean shares(OrderedMap<K, V> other, int page) {
         return buckets == other.buckets && pages[page] == other.pages[page];
     }

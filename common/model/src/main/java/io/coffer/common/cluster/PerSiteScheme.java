@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  * @param terms in the order of their sites' names
  */
 public record PerSiteScheme(List<SiteTerm> terms) implements ProtectionScheme {
-    /** Sets of slots fit into a long, and {@link Spread} weighs fewer than 64 neighbours. */
+    /**
+     * The most slots of a scheme. Sets of slots must fit into a long, and {@link Spread} weighs fewer than 64
+     * neighbours.
+     */
     public static final int MAX_WIDTH = 60;
 
     private static final Pattern COMPACT = Pattern.compile("(?:[A-Z]{1,63}\\d{1,2}){2,16}");
@@ -51,7 +54,7 @@ public record PerSiteScheme(List<SiteTerm> terms) implements ProtectionScheme {
         }
     }
 
-    /** Whether a text looks like such a scheme, valid or not. */
+    /** Whether a text looks like a scheme for each site, valid or not. */
     public static boolean isLike(String text) {
         return text.contains(":") || COMPACT.matcher(text.strip()).matches();
     }
@@ -159,7 +162,7 @@ public record PerSiteScheme(List<SiteTerm> terms) implements ProtectionScheme {
         return true;
     }
 
-    /** The worst losses take the pieces that the fewest slots have. */
+    /** Assumes the worst case, in which the failures hit the pieces that are stored in the fewest slots. */
     @Override
     public int spare(IntPredicate slots) {
         int surplus = distinct(slots) - readQuorum();
@@ -176,7 +179,10 @@ public record PerSiteScheme(List<SiteTerm> terms) implements ProtectionScheme {
                 - 1;
     }
 
-    /** An intact slot proves nothing in an asynchronous term. In another term, a write misses only as many slots as its quorum allows. */
+    /**
+     * Ignores the intact slots of asynchronous terms, because they may have missed any write. In a synchronous term, a
+     * write misses only as many slots as its quorum allows.
+     */
     @Override
     public boolean isAlwaysReadable(IntPredicate complete, IntPredicate intact) {
         return isReadQuorum(complete)

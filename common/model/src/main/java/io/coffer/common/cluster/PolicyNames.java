@@ -8,7 +8,10 @@ import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 public final class PolicyNames {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,62}");
 
-    /** Names such as {@code ec2-logs} are about Amazon's EC2, and are left to policies and regions. */
+    /**
+     * Matches the texts that look like a scheme. Names such as {@code ec2-logs} refer to Amazon's EC2, so they stay
+     * available for policies and regions.
+     */
     private static final Pattern LIKE_SCHEME = Pattern.compile("(?s)(?!ec2[-_][a-z])(ec|replicas?)[-_\\s]*\\d.*");
 
     private PolicyNames() {}

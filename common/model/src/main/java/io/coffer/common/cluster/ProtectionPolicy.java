@@ -33,7 +33,10 @@ public record ProtectionPolicy(
         boolean continuesOnSiteLoss,
         DiskClass largeClass,
         DiskClass smallClass) {
-    /** The limit of small objects in a policy of copies that names another scheme or class for them, and no size. */
+    /**
+     * The default size below which an extent is small, for a replicated policy that names a separate scheme or class
+     * for small extents.
+     */
     public static final long SMALL_COPIES_BELOW = 128 << 10;
 
     private static final Map<String, ProtectionPolicy> BUILT_IN = allBuiltIn();
@@ -111,7 +114,10 @@ public record ProtectionPolicy(
         return kindFor(extentLength).on(largeClass);
     }
 
-    /** The kind that takes the extents of another while the class for small ones cannot. Empty for a kind in the class for large ones. */
+    /**
+     * The kind that takes over the extents of the given kind while the disk class for small extents cannot accept them.
+     * Empty if the given kind is already in the class for large extents.
+     */
     public Optional<VolumeKind> overflowFor(VolumeKind kind) {
         return kind.diskClass().equals(largeClass) ? Optional.empty() : Optional.of(kind.on(largeClass));
     }

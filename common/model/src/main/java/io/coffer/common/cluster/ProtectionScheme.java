@@ -71,7 +71,10 @@ public sealed interface ProtectionScheme
         return distinct(slots) >= writeQuorum();
     }
 
-    /** How many of some slots may be lost, whichever they are, while the rest stay readable; negative if they are too few already. */
+    /**
+     * The number of the given slots that may be lost, whichever they are, while the extent stays readable; negative if
+     * they are too few already.
+     */
     default int spare(IntPredicate slots) {
         return distinct(slots) - readQuorum();
     }

@@ -6,8 +6,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The absence of some sites from the writes of a policy that {@linkplain ProtectionPolicy#continuesOnSiteLoss continues without them}. Metaservers
- * and gateways derive it from the cluster map alone, so they agree on the volumes for the meantime. See
+ * The absence of some sites from the writes of a policy that
+ * {@linkplain ProtectionPolicy#continuesOnSiteLoss continues without them}. Metaservers and gateways derive it from the
+ * cluster map alone, so they agree on the volumes to use during the outage. See
  * {@code docs/internals/decisions/0074-writes-without-a-site.md}.
  *
  * @param absent the sites whose schemes lack their write quorum in every open volume
@@ -55,7 +56,10 @@ public record SiteOutage(ProtectionPolicy policy, Sites absent, List<VolumeKind>
         return Optional.of(new SiteOutage(policy, new Sites(absent), kinds));
     }
 
-    /** If only asynchronous sites remain, writes wait for them. */
+    /**
+     * The kind that consists of the sites that are not absent. If only asynchronous sites remain, they become
+     * synchronous.
+     */
     private static VolumeKind remainder(VolumeKind kind, List<String> absent) {
         List<SiteTerm> left = ((PerSiteScheme) kind.scheme())
                 .terms().stream().filter(term -> !absent.contains(term.site())).toList();

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
  * @param names the names in ascending order; empty if any site is allowed
  */
 public record Sites(List<String> names) {
-    /** The names are stored with every volume and every temporarily replicated extent. */
+    /**
+     * The most sites in a list, because the names are stored with every volume and every temporarily replicated extent.
+     */
     private static final int MAX_NAMES = 16;
 
     /** The first part of a node's location. */

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  * <p>A scheme for each site has a separate rule for the members of each site. {@link #at} returns the rule of one slot.
  */
 public final class Spread {
-    /** More than the members of any volume, so that one neighbour at a level outweighs all at the levels that matter less. */
+    /**
+     * The factor between the weights of two levels. It exceeds the width of any volume, so that one neighbour at a
+     * level outweighs all neighbours at the less important levels.
+     */
     private static final int LEVEL_WEIGHT = 64;
 
     private final FailureDomains domains;

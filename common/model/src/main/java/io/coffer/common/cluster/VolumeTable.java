@@ -50,7 +50,7 @@ final class VolumeTable extends AbstractMap<VolumeId, Volume> {
         openByKind = before.openByKind.after(before, changes, byFirstDisk.thenComparing(ascending));
     }
 
-    /** Indexes a map unless it is one of these already. */
+    /** Indexes a map, unless it is already a {@code VolumeTable}. */
     static VolumeTable of(Map<VolumeId, Volume> volumes) {
         return volumes instanceof VolumeTable table
                 ? table

@@ -17,7 +17,10 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The types that a field holds directly: numbers, texts, bytes and identifiers. They are constants, because each lambda would delay the first use. */
+/**
+ * The types that a field holds directly: numbers, texts, bytes and identifiers. The conversions are enum constants,
+ * because linking a lambda for each would slow down the first use.
+ */
 enum PlainConversion implements FieldConversion {
     BOOLEAN(Boolean.class, Boolean.class),
     INT(Integer.class, Integer.class),
@@ -45,7 +48,10 @@ enum PlainConversion implements FieldConversion {
         this.fieldType = fieldType;
     }
 
-    /** Both types are given without primitives, as {@code Long} for {@code long}. */
+    /**
+     * Finds the conversion between two types. Primitive types must be passed as their wrappers, such as {@code Long}
+     * for {@code long}.
+     */
     static @Nullable PlainConversion find(Class<?> valueType, Class<?> fieldType) {
         for (PlainConversion conversion : values()) {
             if (conversion.valueType == valueType && conversion.fieldType == fieldType) {

@@ -23,7 +23,7 @@ public final class ErasureCode {
         this.kernel = kernel;
     }
 
-    /** The code of a scheme; cheap enough to be asked for each extent. */
+    /** Returns the code of a scheme. The call is cheap enough to make for each extent. */
     public static ErasureCode of(ProtectionScheme.ErasureCoded scheme) {
         return new ErasureCode(scheme, Kernel.PROBED);
     }

@@ -6,7 +6,7 @@ final class GaloisField {
     private static final int ORDER = 255;
     private static final int[] LOG = new int[ORDER + 1];
 
-    /** Two periods long, so that the sum of two logarithms needs no reduction. */
+    /** The powers of 2. The table is two periods long, so that the sum of two logarithms needs no reduction. */
     private static final int[] EXP = new int[2 * ORDER];
 
     static {

@@ -52,7 +52,10 @@ enum Kernel {
         return true;
     }
 
-    /** Work for the probe. It has all the shapes of real work, so that the compiled kernel is not thrown away at its first use. */
+    /**
+     * A sample workload for the probe. It takes all the code paths of real work, so that the JIT compiler does not
+     * discard the compiled kernel at its first real use.
+     */
     private LongSupplier sample() {
         ByteBuffer memory = ByteBuffer.allocateDirect(6 * PROBE_BYTES);
         for (int i = 0; i < 3 * PROBE_BYTES; i++) {

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
 public record PackIndex(List<Entry> entries) {
     public static final int MAX_ENTRIES = 255;
 
-    /** "CPAK". It begins the index, and the low word of a pack's id. */
+    /** The letters "CPAK", with which the index and the low word of a pack's id begin. */
     private static final int MAGIC = 0x4350414b;
 
     private static final int ENTRY_BYTES = Long.BYTES + 2 * Integer.BYTES;

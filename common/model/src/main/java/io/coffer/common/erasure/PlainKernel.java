@@ -13,7 +13,7 @@ import java.util.Arrays;
  * buffer.
  */
 final class PlainKernel {
-    /** The copies stay in the first-level cache. */
+    /** The bytes that are processed at a time, so that the copies stay in the first-level cache. */
     private static final int BLOCK_BYTES = 4096;
 
     private static final long LOWEST_BITS = 0x0101010101010101L;

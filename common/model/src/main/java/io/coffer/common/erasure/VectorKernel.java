@@ -29,7 +29,10 @@ final class VectorKernel {
     /** A length that is a whole number of vectors of any species. */
     static final int STEP_BYTES = 64;
 
-    /** The targets' blocks stay in the first-level cache while all sources are added to them. */
+    /**
+     * The bytes that are processed at a time, so that the targets' blocks stay in the first-level cache while all
+     * sources are added to them.
+     */
     private static final int BLOCK_BYTES = 4096;
 
     /** For each factor, a vector with its products with the low nibbles, and then one for the high nibbles. */
@@ -111,7 +114,7 @@ final class VectorKernel {
         }
     }
 
-    /** Two targets share the work of loading the source and splitting its bytes. */
+    /** Adds one source to two targets, which share the work of loading the source and splitting its bytes. */
     private static void addToTwo(
             MemorySegment source,
             int firstFactor,

@@ -9,7 +9,7 @@ public final class HardDiskModel {
     /** The sequential rate, for reads and writes. */
     public static final long BYTES_PER_SECOND = 200_000_000;
 
-    /** Includes the wait for the sector to come round. */
+    /** The time of a seek, including the rotational latency. */
     public static final Duration SEEK = Duration.ofMillis(8);
 
     /** A flush of the drive's cache costs about one revolution. */

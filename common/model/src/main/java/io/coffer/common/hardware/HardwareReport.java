@@ -31,7 +31,7 @@ public record HardwareReport(
         Map<String, String> unusable) {
     public static final HardwareReport NONE = new HardwareReport(0, Map.of(), List.of(), List.of(), "");
 
-    /** The bound of the drives and of the sensors, which keeps a report within one frame. */
+    /** The most drives, and the most sensors, in a report. The limit keeps a report within one frame. */
     public static final int MAX_ITEMS = 1000;
 
     public HardwareReport {

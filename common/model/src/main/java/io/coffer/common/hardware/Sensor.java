@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param reading a value with its unit, or a state in words; it may be empty
  */
 public record Sensor(Kind kind, String name, Condition condition, String reading) {
-    /** The names appear in the admin API and in metrics. */
+    /** The kinds of sensor. Their names appear in the admin API and in metrics. */
     public enum Kind {
         POWER_SUPPLY,
         FAN,
@@ -31,7 +31,7 @@ public record Sensor(Kind kind, String name, Condition condition, String reading
                 .build();
     }
 
-    /** Empty for a kind of a later release. */
+    /** Decodes a sensor; empty if its kind was added by a later release. */
     static Optional<Sensor> fromMessage(HardwareMessages.Sensor m) {
         return Arrays.stream(Kind.values())
                 .filter(kind -> kind.name().equals(m.getKind()))

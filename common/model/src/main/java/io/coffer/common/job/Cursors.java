@@ -12,7 +12,10 @@ import org.slf4j.LoggerFactory;
 final class Cursors {
     private static final Logger LOG = LoggerFactory.getLogger(Cursors.class);
 
-    /** The most work that a successor repeats. A shorter pass stores nothing. */
+    /**
+     * The interval at which cursors are stored, and so the most work that the next leader repeats. A shorter pass
+     * stores nothing.
+     */
     static final Duration STORE_EVERY = Duration.ofSeconds(30);
 
     private final JobKind kind;

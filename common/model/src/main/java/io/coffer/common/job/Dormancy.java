@@ -7,17 +7,18 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Lengthens the delay after a pass that has found everything calm. The delay equals the calm before that pass, so it doubles each time, and work that
- * waits for a time instead of a change is still found. The next change ends it. Immutable.
+ * Lengthens the delay after a pass if nothing has changed for a while. The delay equals the time without changes before
+ * that pass, so it doubles each time, and work that waits for a time instead of a change is still found. The next
+ * change ends the delay. Immutable.
  *
- * @param cause measures the calm
+ * @param cause measures the time since the last change
  * @param longest the limit of the delay
  */
 record Dormancy(Cause cause, Duration longest) {
-    /** It bounds the harm of a change that was never announced. */
+    /** The default limit of the delay, which bounds the harm of a change that was never announced. */
     static final Duration LONGEST = Duration.ofMinutes(1);
 
-    /** The job runs at its own pace. */
+    /** No dormancy: the job always runs with its usual delays. */
     static final Dormancy NONE = new Dormancy(_ -> Duration.ZERO, Duration.ZERO);
 
     /** For a job that waits for its leadership or for the end of its pause. */
@@ -28,7 +29,10 @@ record Dormancy(Cause cause, Duration longest) {
     interface Cause {
         Duration calm(Changes changes);
 
-        /** Settings can give work to every job that follows the metadata. */
+        /**
+         * The cause for a kind of metadata. It includes changes of settings, because they can give work to every job
+         * that follows the metadata.
+         */
         static Cause of(Changes.Kind kind) {
             return changes -> Stream.of(changes.calm(Changes.Kind.SETTINGS), changes.calm(kind))
                     .min(Comparator.naturalOrder())

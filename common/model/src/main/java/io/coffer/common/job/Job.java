@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A step and the terms on which the {@link Scheduler} repeats it. Set the terms before the job is started. */
+/** A step and the options with which the {@link Scheduler} repeats it. Set the options before the job is started. */
 public final class Job {
     final JobKind kind;
     final Step step;
@@ -49,7 +49,7 @@ public final class Job {
     @Nullable
     Activity activity;
 
-    /** Null if closing waits as long as the step takes. */
+    /** The longest time that closing waits for a step; null to wait as long as the step takes. */
     @Nullable
     Duration closeTimeout;
 
@@ -86,7 +86,7 @@ public final class Job {
         return of(kind, step, () -> busyDelay, () -> idleDelay);
     }
 
-    /** The same with delays that are computed after each step. */
+    /** A job that works in steps, with delays that are computed after each step. */
     public static Job of(JobKind kind, Step step, Supplier<Duration> busyDelay, Supplier<Duration> idleDelay) {
         return new Job(kind, step, busyDelay, idleDelay);
     }
@@ -96,7 +96,7 @@ public final class Job {
         return every(kind, () -> delay, pass);
     }
 
-    /** The same with a delay that is computed after each pass. */
+    /** A job whose delay is computed after each pass. */
     public static Job every(JobKind kind, Supplier<Duration> delay, Pass pass) {
         Step step = () -> {
             pass.run();
@@ -130,7 +130,10 @@ public final class Job {
         return this;
     }
 
-    /** The progress is read on the job's thread after each step. The expected end follows from it. */
+    /**
+     * Reports the job's progress, from which its expected end is computed. The supplier is called on the job's thread
+     * after each step.
+     */
     @CanIgnoreReturnValue
     public Job reporting(Supplier<Amount> amount) {
         progress = amount;
@@ -138,9 +141,9 @@ public final class Job {
     }
 
     /**
-     * Reports the time by which the job's oldest work is overdue; zero or less means that it is on time. The owner is asked twice a minute on
-     * another thread, also while the job is paused or hangs. The call may query the metadata. Derive the answer from stored times, so that it
-     * survives a restart and a change of leader.
+     * Reports the time by which the job's oldest work is overdue; zero or less means that it is on time. The callback
+     * is called twice a minute on another thread, also while the job is paused or hangs. The call may query the
+     * metadata. Derive the answer from stored times, so that it survives a restart and a change of leader.
      */
     @CanIgnoreReturnValue
     public Job late(Callable<Duration> overdue) {
@@ -148,14 +151,20 @@ public final class Job {
         return this;
     }
 
-    /** Reports the work that waits because it has lost a right or keeps failing, or the empty text. Any thread may ask, so the answer must be at hand. */
+    /**
+     * Reports a description of the work that waits because it has lost a permission or keeps failing, or an empty text
+     * if there is none. Any thread may call the supplier, so it must not block.
+     */
     @CanIgnoreReturnValue
     public Job stopping(Supplier<String> description) {
         stopped = description;
         return this;
     }
 
-    /** For work that runs beside the steps. A step throws each of its failures once, and later steps do not end the failure while this is true. */
+    /**
+     * Keeps the job in the failing state while the condition is true, even if later steps succeed. It is meant for work
+     * that runs in parallel with the steps, each of whose failures a step throws only once.
+     */
     @CanIgnoreReturnValue
     public Job failingWhile(BooleanSupplier condition) {
         staysFailing = condition;
@@ -179,7 +188,10 @@ public final class Job {
         return resting(() -> factor);
     }
 
-    /** The same with a factor that is computed after each step. A long rest ends early when the factor has become zero. */
+    /**
+     * Like {@link #resting(int)}, with a factor that is computed after each step. A long rest ends early when the
+     * factor has become zero.
+     */
     @CanIgnoreReturnValue
     public Job resting(IntSupplier factor) {
         restFactor = factor;
@@ -203,7 +215,7 @@ public final class Job {
         return this;
     }
 
-    /** The same for a job whose work comes from an activity in this process. */
+    /** Like {@link #watching(Changes.Kind)}, for a job whose work comes from an activity in this process. */
     @CanIgnoreReturnValue
     public Job watching(Activity source) {
         activity = source;
@@ -217,14 +229,14 @@ public final class Job {
         return awakeWhile(condition, Duration.ZERO);
     }
 
-    /** The same, but the delay may grow up to this limit. */
+    /** Like {@link #awakeWhile(BooleanSupplier)}, but the delay may grow up to this limit. */
     @CanIgnoreReturnValue
     public Job awakeWhile(BooleanSupplier condition, Duration limit) {
         longestSleep = () -> condition.getAsBoolean() ? limit : Dormancy.LONGEST;
         return this;
     }
 
-    /** Closing waits no longer for a step, which may hang on a disk or on another server. */
+    /** Limits the time that closing waits for a step, because the step may hang on a disk or on another server. */
     @CanIgnoreReturnValue
     public Job abandonedAfter(Duration timeout) {
         closeTimeout = timeout;

@@ -253,7 +253,7 @@ public enum JobKind {
         EVERY_PROCESS,
         /** The leader of a metadata group works for that group. See {@link Job#forLeaderOf}. */
         LEADER,
-        /** One process claims a task in the job's own named value, and loses it by falling silent. */
+        /** One process claims a task in the job's own named value, and loses the claim if it stops renewing it. */
         LEASE,
         /** The gateways that are up divide the work by a hash. */
         SHARE
@@ -261,7 +261,7 @@ public enum JobKind {
 
     private enum Pause {
         ALLOWED,
-        /** Data, availability or access control depend on the job. */
+        /** The job cannot be paused, because data, availability or access control depend on it. */
         REFUSED
     }
 
@@ -294,7 +294,10 @@ public enum JobKind {
         return pause == Pause.ALLOWED;
     }
 
-    /** False for the jobs of dataservers, which have no access to named values, and for the upkeep of connections. */
+    /**
+     * Whether the admin API and docs/reference/jobs.md list the job. They omit the registration and the hardware
+     * readings, which run where named values are not accessible, and the upkeep of connections.
+     */
     public boolean isReported() {
         return this != REGISTRATION && this != HARDWARE && this != RELAY && this != REACH_WATCH;
     }

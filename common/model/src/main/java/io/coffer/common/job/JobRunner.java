@@ -21,15 +21,21 @@ final class JobRunner {
 
     static final Duration FIRST_RETRY = Duration.ofSeconds(1);
 
-    /** How soon a pause, its end and a new leadership with a cursor are noticed, unless the settings are known to be unchanged. */
+    /**
+     * The interval at which a job checks for a pause, for the end of a pause and for a new leadership with a cursor,
+     * unless the settings are known to be unchanged.
+     */
     static final Duration POLL = Duration.ofSeconds(1);
 
-    /** A shorter pass counts as idle, so that routine checks do not change the stored report. */
+    /**
+     * The time after which a pass is reported as running. A shorter pass counts as idle, so that routine checks do not
+     * change the stored report.
+     */
     static final Duration RUNNING_AFTER = Duration.ofSeconds(3);
 
     private static final Duration LONGEST_REST = Duration.ofHours(1);
 
-    /** How often a long rest asks whether its reason is gone. */
+    /** The interval at which a long rest checks whether it is still needed. */
     static final Duration REST_CHECK = Duration.ofSeconds(10);
 
     private static final int MAX_ERROR_LENGTH = 300;
@@ -48,7 +54,10 @@ final class JobRunner {
     private long pauseReadNanos;
     private boolean hasReadPause;
 
-    /** The start of the last pass, and the end of the last turn. A dormancy is measured by the first, and begins at the second. */
+    /**
+     * The start of the last pass, up to which the time without changes is measured. A dormancy begins at the end of the
+     * last turn, which the next field holds.
+     */
     private long lookedNanos;
 
     private long turnedNanos;
@@ -66,7 +75,7 @@ final class JobRunner {
     private volatile long lateSeconds;
     private volatile Failure lastFailure = new Failure(0, "");
 
-    /** Null between two passes. */
+    /** The current pass; null between two passes. */
     private volatile @Nullable Pass pass;
 
     private record Failure(long millis, String message) {}
@@ -247,7 +256,7 @@ final class JobRunner {
         if (e instanceof RuntimeException) {
             LOG.error("job {} failed, and will be retried", job.kind.label(), e);
         } else {
-            // A refusal is logged once in a row, because the disk with the log may be the one that is full.
+            // Only the first of consecutive refusals is a warning, because the log may be on the disk that is full.
             LOG.atLevel(e instanceof RefusedException && before == 0 ? Level.WARN : Level.DEBUG)
                     .log("job {} failed, and will be retried: {}", job.kind.label(), message);
         }
@@ -271,7 +280,10 @@ final class JobRunner {
         return job.ledGroups == null || !job.ledGroups.get().isEmpty();
     }
 
-    /** Called by another thread than the job's. The last value stays if the measurement fails. */
+    /**
+     * Measures how late the job is, on another thread than the job's own. The last value stays if the measurement
+     * fails.
+     */
     void measureLateness() throws InterruptedException {
         try {
             lateSeconds = job.lateness == null || !isOwner()
@@ -300,7 +312,7 @@ final class JobRunner {
         restEndNanos = dueNanos;
     }
 
-    /** From now on, a failure is the effect of closing. */
+    /** Marks the job as stopping, so that later failures count as effects of closing. */
     void stop() {
         stopping = true;
     }

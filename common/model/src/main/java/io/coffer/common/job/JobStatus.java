@@ -30,7 +30,10 @@ public record JobStatus(
         FAILING
     }
 
-    /** Times advance in an idle cluster too, so they are no reason to store a report. The first run is one, or a working job shows as never run. */
+    /**
+     * The status without its times, which advance in an idle cluster too and so are no reason to store a report. It
+     * still shows whether the job has ever run, because a working job would otherwise be displayed as never run.
+     */
     JobStatus withoutTimes() {
         return new JobStatus(kind, state, Long.signum(lastRunMillis), progress, 0, 0, lastError, lateSeconds, stopped);
     }

@@ -31,7 +31,7 @@ final class ScheduledJob {
     private final List<Signal.Listening> listening = new ArrayList<>();
     private @Nullable Thread thread;
 
-    /** Before the start, and from the request for a thread until its return. */
+    /** True before the start, and from the moment a thread is requested until that thread is returned. */
     private boolean awake = true;
 
     /** Whether a signal was raised since the current step began. */
@@ -129,7 +129,7 @@ final class ScheduledJob {
         }
     }
 
-    /** Waits for the current step as the job's terms say, even if the caller is interrupted. */
+    /** Waits for the current step as the job's options specify, even if the caller is interrupted. */
     synchronized void awaitEnd() {
         Duration timeout = runner.job.closeTimeout;
         long began = System.nanoTime();

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the background jobs of one process. A job that blocks delays no other. The part that starts a job also
- * closes it, which keeps the order of a shutdown with the wiring. Thread-safe.
+ * Runs the background jobs of one process. A job that blocks delays no other. The component that starts a job also
+ * closes it, so the wiring code determines the order of a shutdown. Thread-safe.
  */
 public final class Scheduler implements Measured {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
@@ -34,7 +34,7 @@ public final class Scheduler implements Measured {
 
     /** Jobs that were started together. */
     public interface Running extends Closeable {
-        /** Stops all of them, and then waits for their steps as their terms say. */
+        /** Stops all these jobs, and then waits for their steps as their options specify. */
         @Override
         void close();
     }
@@ -45,7 +45,10 @@ public final class Scheduler implements Measured {
         metrics.onScrape(now -> all.forEach(job -> measure(job.runner, now)));
     }
 
-    /** The label is not called {@code job}, because Prometheus gives that one to every series. */
+    /**
+     * Adds the metrics of one job. Their label is not called {@code job}, because Prometheus adds a label of that name
+     * to every series.
+     */
     private static void measure(JobRunner runner, MetricSet into) {
         MetricSet job = into.labelled("name", runner.job.kind.label());
         job.counter("coffer.job.runs", "Steps of a background job that have run", runner.runs::sum);

@@ -4,7 +4,7 @@ import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.LifecycleMessages;
 import java.nio.ByteBuffer;
 
-/** The document that keeps a bucket's lifecycle rules. */
+/** Encodes and decodes the document that stores a bucket's lifecycle rules. */
 public final class LifecycleCodec {
     private LifecycleCodec() {}
 

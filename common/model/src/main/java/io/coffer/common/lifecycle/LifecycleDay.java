@@ -17,7 +17,7 @@ public record LifecycleDay(long millis) {
         }
     }
 
-    /** The end of a number of days from a moment on. */
+    /** The time at which a period of days ends, counted from a given moment. */
     public long after(long sinceMillis, int days) {
         return (Math.floorDiv(sinceMillis, millis) + days + 1) * millis;
     }

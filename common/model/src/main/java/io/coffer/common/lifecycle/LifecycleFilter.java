@@ -7,10 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which objects a rule is about: those that fulfil all of this.
+ * Selects the objects that a rule applies to. An object must meet all the conditions.
  *
  * @param prefix the key prefix; null if none was given, which responses distinguish from an empty one
- * @param tags they have all of them, perhaps more; in the order in which they were given
+ * @param tags the tags that an object must have, among any others, in the order in which they were given
  * @param largerThan bytes; {@link #ANY_SIZE} for no bound
  * @param smallerThan bytes; {@link #ANY_SIZE} for no bound
  */
@@ -32,7 +32,7 @@ public record LifecycleFilter(@Nullable String prefix, Map<String, String> tags,
         return largerThan != ANY_SIZE || smallerThan != ANY_SIZE;
     }
 
-    /** How many things it asks for. */
+    /** The number of conditions in the filter. */
     public int predicates() {
         return (prefix == null ? 0 : 1)
                 + tags.size()

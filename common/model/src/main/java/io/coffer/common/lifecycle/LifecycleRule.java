@@ -6,12 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule: what becomes of the objects that its filter covers.
+ * A lifecycle rule, which defines the actions on the objects that its filter covers.
  *
- * @param prefixOfRule whether the prefix was given in the old form, without a filter, and is told so again
+ * @param prefixOfRule whether the prefix was given in the old form, without a filter, so that responses use that form
+ *     too
  * @param expiration the expiration of current objects; null for none
  * @param noncurrent the action on noncurrent versions; null for none
- * @param abortDays after which uploads in progress are aborted; 0 for never
+ * @param abortDays the days after which uploads in progress are aborted; 0 for never
  * @param allVersions whether an object that expires is removed with all versions of its key, instead of hidden by a delete marker
  */
 public record LifecycleRule(
@@ -34,15 +35,18 @@ public record LifecycleRule(
                 id, false, prefixOfRule, filter, expiration, noncurrent, abortDays, allVersions, transitions);
     }
 
-    /** When the newest version of a key goes. */
+    /** Defines when the current version of a key expires. */
     public sealed interface Expiration {
-        /** @param days after it was made; positive */
+        /** @param days the days since the version was created; positive */
         record AfterDays(int days) implements Expiration {}
 
         /** @param millis since 1970, a midnight */
         record OnDate(long millis) implements Expiration {}
 
-        /** Only a delete marker goes, as soon as it is all that there is of its key; not even that where it is false. */
+        /**
+         * Removes only a delete marker, as soon as it is the only version of its key. If {@code removed} is false,
+         * nothing expires.
+         */
         record LoneMarker(boolean removed) implements Expiration {}
 
         static @Nullable Expiration fromMessage(LifecycleMessages.LifecycleRule m) {
@@ -56,8 +60,9 @@ public record LifecycleRule(
     }
 
     /**
-     * @param days after a newer version was made; 0 for the next midnight, and then {@code newer} is positive
-     * @param newer how many versions, the newest excepted, stay however old they are
+     * @param days the days since a newer version was created; 0 for the next midnight, in which case {@code newer} is
+     *     positive
+     * @param newer the number of noncurrent versions that are kept however old they are
      */
     public record Noncurrent(int days, int newer) {}
 

@@ -5,28 +5,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All rules of a bucket. Several may cover one object; then whatever comes first happens.
+ * All lifecycle rules of a bucket. If several cover one object, the earliest action applies.
  *
  * @param minimumVaries whether small objects move to archives without a filter on their size
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/intro-lifecycle-rules.html">S3: elements of lifecycle rules</a>
  */
 public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
-    /** S3's bound. */
+    /** The most rules of a bucket, as in S3. */
     public static final int MAX_RULES = 1000;
 
     public LifecycleRules {
         rules = List.copyOf(rules);
     }
 
-    /** That something goes at a moment because of a rule. */
+    /** The time at which something expires, and the rule that causes it. */
     public record Due(long millis, String rule) {}
 
     /** The properties of a version that rules depend on. */
     public record Facts(String key, long size, Map<String, String> tags, long modifiedMillis) {}
 
     /**
-     * When an object goes if nobody replaces it; null for never. If several rules give the same time, the first is
-     * named.
+     * The time at which an object expires unless it is replaced; null for never. If several rules give the same time,
+     * the first is named.
      */
     public @Nullable Due expiration(Facts object, LifecycleDay day) {
         Due first = null;
@@ -48,7 +48,7 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
         return first;
     }
 
-    /** Whether the newest version of a key goes now together with all older ones. */
+    /** Whether the current version of a key expires now together with all older versions. */
     public boolean removesAllVersions(Facts object, long nowMillis, LifecycleDay day) {
         for (LifecycleRule rule : rules) {
             if (rule.enabled()
@@ -77,7 +77,10 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
         return first;
     }
 
-    /** Whether a delete marker that is all there is of its key goes now: by a rule about such markers, or as an object would. */
+    /**
+     * Whether a delete marker that is the only version of its key is removed now, either by a rule about such markers
+     * or because an object of its age would expire.
+     */
     public boolean removesLoneMarker(Facts marker, long nowMillis, LifecycleDay day) {
         for (LifecycleRule rule : rules) {
             if (rule.enabled()
@@ -92,10 +95,10 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
     }
 
     /**
-     * Whether a version that isn't the newest goes now.
+     * Whether a noncurrent version expires now.
      *
-     * @param sinceMillis when the next newer one was made
-     * @param newer how many are newer, the newest excepted
+     * @param sinceMillis the time at which the next newer version was created
+     * @param newer the number of newer noncurrent versions
      */
     public boolean removesNoncurrent(Facts version, long sinceMillis, int newer, long nowMillis, LifecycleDay day) {
         for (LifecycleRule rule : rules) {
@@ -111,7 +114,7 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
         return false;
     }
 
-    /** Whether any rule in force may let objects, versions or delete markers go. */
+    /** Whether any enabled rule may expire objects, versions or delete markers. */
     public boolean concernsVersions() {
         return rules.stream()
                         .anyMatch(rule -> rule.enabled() && (rule.expiration() != null || rule.noncurrent() != null))
@@ -129,7 +132,7 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
         return rules.stream().anyMatch(rule -> rule.enabled() && rule.abortDays() > 0);
     }
 
-    /** Whether any rule in force asks for tags. */
+    /** Whether any enabled rule filters by tags. */
     public boolean concernTags() {
         return rules.stream()
                 .anyMatch(rule -> rule.enabled() && !rule.filter().tags().isEmpty());
@@ -153,7 +156,7 @@ public record LifecycleRules(List<LifecycleRule> rules, boolean minimumVaries) {
         while (length < Math.min(a.length(), b.length()) && a.charAt(length) == b.charAt(length)) {
             length++;
         }
-        // A character is not cut in two.
+        // Do not split a surrogate pair.
         if (length > 0 && Character.isHighSurrogate(a.charAt(length - 1))) {
             length--;
         }

@@ -4,11 +4,11 @@ import io.coffer.proto.metadata.LifecycleMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says when versions move to a storage class.
+ * Defines when versions move to a storage class.
  *
- * @param noncurrent whether it concerns the versions that are not the newest of their keys, and not the newest ones
- * @param days after the version was made, or became noncurrent; 0 for the next midnight
- * @param dateMillis a midnight in place of the days; null if they count
+ * @param noncurrent whether it applies to noncurrent versions instead of current ones
+ * @param days the days since the version was created, or became noncurrent; 0 for the next midnight
+ * @param dateMillis a midnight that replaces the days; null if the days apply
  * @param newer the number of noncurrent versions that stay in their class however old they are
  */
 public record LifecycleTransition(

@@ -4,9 +4,12 @@ import io.coffer.common.concurrent.Activity;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 
-/** Tells when the metadata have last changed, so that jobs need not ask while nothing changes. It says nothing about the content. Thread-safe. */
+/**
+ * Tracks when the metadata last changed, so that jobs need not poll while nothing changes. It does not record what has
+ * changed. Thread-safe.
+ */
 public final class Changes {
-    /** For a client that hears of no changes. */
+    /** The instance for a client that receives no notifications of changes. */
     public static final Changes UNKNOWN = new Changes(Ticker.SYSTEM);
 
     private final Activity settings;
@@ -17,7 +20,9 @@ public final class Changes {
     public enum Kind {
         /** A new leader of any group, or a change in the system group: of buckets, identities, named values, nodes or volumes. */
         SETTINGS,
-        /** The changes that every load of clients brings: those in bucket groups, and the reports about disks and groups. */
+        /**
+         * The changes that all client traffic causes: those in bucket groups, and the reports about disks and groups.
+         */
         DATA
     }
 
@@ -30,10 +35,10 @@ public final class Changes {
         return kind == Kind.SETTINGS ? settings : data;
     }
 
-    /** Sets whether every change is heard of from now on. At first none is. */
+    /** Sets whether a notification arrives for every change from now on. Initially this is false. */
     public void setComplete(boolean now) {
         if (complete != now) {
-            // The first note ends the calm before anybody can believe it, and so covers the changes that were missed.
+            // Record a change before setting the flag, so that no caller takes missed changes for a quiet period.
             settings.note();
             data.note();
             complete = now;

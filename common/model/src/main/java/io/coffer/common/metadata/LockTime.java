@@ -15,7 +15,7 @@ public record LockTime(long lockMillis, long clockMillis) {
         return span + span / CATCH_UP_PART;
     }
 
-    /** An estimate for display, which trusts the time of day. */
+    /** Estimates the lock clock's time at a time of day. It trusts the time of day, so it is only for display. */
     public long expectedAt(long nowMillis) {
         return lockMillis + Math.max(0, nowMillis - clockMillis);
     }

@@ -43,7 +43,7 @@ public interface MetadataClient {
         return List.of();
     }
 
-    /** Tells when the groups have last changed. */
+    /** Returns the tracker of the times at which the groups last changed. */
     default Changes changes() {
         return Changes.UNKNOWN;
     }

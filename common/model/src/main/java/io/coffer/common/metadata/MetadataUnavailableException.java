@@ -6,22 +6,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Signals that a metadata group did not answer. A command's outcome is then unknown; retry it with the same request id. */
 public final class MetadataUnavailableException extends Exception {
-    /** Why there is none. */
+    /** The reason why there is no answer. */
     public enum Reason {
-        /** No leader answered in time, or it couldn't. */
+        /** No leader answered in time, or the leader was unable to answer. */
         NO_ANSWER,
         /** The server asked doesn't lead the group, or no longer. */
         NOT_LEADER,
-        /** The server asked has no member of the group: this attempt has no outcome. */
+        /** The server that was asked has no member of the group, so this attempt has no effect. */
         NOT_HERE,
-        /** Too much is under way: this attempt was turned away and has no outcome. */
+        /** The server is overloaded and has rejected this attempt, which therefore has no effect. */
         OVERLOADED
     }
 
     private final Reason reason;
     private final @Nullable NodeId leader;
 
-    /** {@link Reason#NO_ANSWER}. */
+    /** Creates an exception with the reason {@link Reason#NO_ANSWER}. */
     public MetadataUnavailableException(String message, @Nullable Throwable cause) {
         this(Reason.NO_ANSWER, null, message, cause);
     }

@@ -40,21 +40,23 @@ public enum Refusal {
     NODE_IN_USE,
     /** The node was taken out of the cluster: its id never comes back. */
     NODE_REMOVED,
-    /** Unknown, used up by another node, expired, for another role, or with another secret. */
+    /**
+     * The join token is unknown, used up by another node, expired or meant for another role, or its secret is wrong.
+     */
     INVALID_TOKEN,
     NO_SUCH_DOCUMENT,
     INVALID_ARGUMENT,
-    /** Another setting of the bucket forbids it. */
+    /** Another setting of the bucket forbids the change. */
     INVALID_BUCKET_STATE,
-    /** A lock forbids it. */
+    /** An object lock forbids the change. */
     OBJECT_LOCKED,
     /** An append's offset is not the end of the object. */
     WRONG_OFFSET,
-    /** The object is there, and what the append says of itself doesn't fit it. */
+    /** The object exists, and the append's user metadata, encryption or checksum algorithm is incompatible with it. */
     INVALID_APPEND,
-    /** The object that another is made of isn't what it should be. */
+    /** The source object of a composition or a rename does not meet its precondition. */
     SOURCE_CONDITION_FAILED,
-    /** A client's token names another request already. */
+    /** A client's idempotency token was already used for a different request. */
     TOKEN_REUSED,
     /** The new data's key is wrapped with a key version that is being replaced. Rewrap the data key and retry. */
     SEAL_TOO_OLD,
@@ -95,8 +97,9 @@ public enum Refusal {
     NO_SPACE;
 
     /**
-     * Whether this refusal of a repeated command says nothing of the earlier attempts, because the rules have not seen the repeat or have
-     * forgotten those attempts. The command may then have been carried out, and its caller must undo nothing.
+     * Whether this refusal of a repeated command leaves the outcome of the earlier attempts unknown, because the rules
+     * have not seen the repeat or have forgotten those attempts. The command may then have been carried out, and its
+     * caller must undo nothing.
      */
     public boolean leavesEarlierAttemptsInDoubt() {
         return this == NO_SPACE || this == REQUEST_TOO_OLD;

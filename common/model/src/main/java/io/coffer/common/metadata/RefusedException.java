@@ -27,7 +27,7 @@ public final class RefusedException extends Exception {
         return new RefusedException(refusal, detail, true);
     }
 
-    /** Whether a repeat is of no use until a person has done something. */
+    /** Whether retrying is useless until an operator has acted. */
     public boolean isUntilHelped() {
         return lasting;
     }

@@ -12,7 +12,7 @@ public interface Reply {
         EnvelopeField.of(getClass(), envelope.getDefaultInstanceForType()).write(this, envelope);
     }
 
-    /** Nothing to say. */
+    /** The reply of a command that returns no result. */
     record Done() implements Reply {
         @Override
         public void writeTo(ReplyMessages.Reply.Builder envelope) {
@@ -20,9 +20,9 @@ public interface Reply {
         }
     }
 
-    /** A line of a listing. */
+    /** An entry of a listing. */
     sealed interface Entry<T> {
-        /** Something that is there. */
+        /** A listed item, such as an object or an upload. */
         record Item<T>(T value) implements Entry<T> {}
 
         /** A prefix that stands for all its keys. */

@@ -45,10 +45,16 @@ public final class DiskChoice {
 
     private static final double MAX_PREFERENCE = 2;
 
-    /** The most members by which scattering may outweigh an even load. */
+    /**
+     * The highest penalty for sharing volumes with the chosen disks, in members. It limits how far scattering may
+     * outweigh an even load.
+     */
     private static final double MAX_FAMILIARITY = 6;
 
-    /** The busiest source decides the time of a rebuild, so one frequent partner weighs more than several occasional ones. */
+    /**
+     * The exponent that makes one frequent partner weigh more than several occasional ones, because the busiest source
+     * decides the time of a rebuild.
+     */
     private static final int FAMILIARITY_POWER = 6;
 
     private final FailureDomains domains;
@@ -152,8 +158,8 @@ public final class DiskChoice {
     }
 
     /**
-     * Whether a usable disk of a node, other than some members, is far enough from them. Unless disks share a drive, all are equally far, so the
-     * first speaks for them.
+     * Whether a node has a usable disk that is not among the members and is far enough from them. Unless its disks
+     * share a drive, all are equally far, so only the first is tested.
      */
     boolean hasFree(NodeId node, List<DiskId> members, Predicate<DiskId> isFarEnough) {
         for (Disk disk : usableByNode.getOrDefault(node, List.of())) {
@@ -225,7 +231,10 @@ public final class DiskChoice {
         }
     }
 
-    /** Companions only break ties, so a plan without work never counts them. */
+    /**
+     * Counts the volumes that a disk shares with each other disk. The counts only break ties, so they are computed on
+     * demand, and never for a plan without work.
+     */
     private Map<DiskId, Integer> countCompanions(DiskId disk) {
         Map<DiskId, Integer> shared = new HashMap<>();
         memberships.getOrDefault(disk, List.of()).forEach(members -> addCompanions(shared, disk, members));

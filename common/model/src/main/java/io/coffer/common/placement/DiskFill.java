@@ -24,11 +24,11 @@ final class DiskFill {
     private final Map<DiskId, Long> total = new HashMap<>();
     private final Map<DiskId, Long> used = new HashMap<>();
 
-    /** A disk is taken out while its fill changes. */
+    /** The disks in the order of their fill. A disk must be removed from the set while its fill changes. */
     private final NavigableSet<DiskId> order =
             new TreeSet<>(Comparator.comparingDouble(this::of).thenComparing(DiskId::value));
 
-    /** Knows those of the disks whose dataservers report the sizes of members. */
+    /** Tracks only those of the given disks whose dataservers report the sizes of members. */
     DiskFill(ClusterMap map, MemberSizes sizes, List<Disk> disks) {
         for (Disk disk : disks) {
             sizes.status(disk.id()).filter(status -> status.totalBytes() > 0).ifPresent(status -> {
@@ -59,7 +59,7 @@ final class DiskFill {
         return total.containsKey(disk);
     }
 
-    /** A view that {@link #add} changes. */
+    /** The disks from the emptiest to the fullest, as a live view that {@link #add} changes. */
     SequencedSet<DiskId> emptiestFirst() {
         return order;
     }

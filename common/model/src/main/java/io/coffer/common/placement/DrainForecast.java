@@ -51,8 +51,8 @@ public final class DrainForecast {
     private record Departure(Slot slot, List<Disk> allowed, boolean fits) {}
 
     /**
-     * @param reports the disk reports of the dataservers that answer; the free bytes in the map cannot tell chunks from
-     *     other files
+     * @param reports the disk reports of the dataservers that answer. They are needed because the free bytes in the map
+     *     do not distinguish chunks from other files
      */
     public DrainForecast(ClusterMap map, Collection<DiskStatus> reports) {
         this.map = map;
@@ -107,7 +107,7 @@ public final class DrainForecast {
         return disk.spareBytes() - received.getOrDefault(disk.id(), 0L);
     }
 
-    /** Says with numbers why some draining disks cannot be emptied; empty if they can. */
+    /** Explains, with numbers, why some draining disks cannot be emptied; empty if they can. */
     public Optional<String> obstacle(Predicate<Disk> drained) {
         List<Departure> own = departures.stream()
                 .filter(departure -> Optional.ofNullable(
@@ -123,7 +123,10 @@ public final class DrainForecast {
         return lackOfDomains(asked).or(() -> Optional.of(lackOfSpace(asked)));
     }
 
-    /** A drain waits until the lost members of its volumes are replaced. In its own site they compete for the same disks, but elsewhere they do not. */
+    /**
+     * The lost members in other sites that have no place and so hold up a drain, which waits until the lost members of
+     * its volumes are replaced. Those in its own site need no such check, because they compete for the same disks.
+     */
     private Stream<Departure> awaitedInOtherSites(List<Departure> own) {
         Set<VolumeId> waiting = own.stream()
                 .map(Departure::slot)
@@ -137,7 +140,7 @@ public final class DrainForecast {
                         && map.isGone(departure.slot().member().location()));
     }
 
-    /** A dataserver registers itself before its disks. */
+    /** Whether a dataserver has registered itself, but not yet its disks. */
     private boolean isDataserverJoining() {
         Set<NodeId> withDisks = map.disks().values().stream().map(Disk::node).collect(Collectors.toSet());
         return map.nodes().values().stream()

@@ -23,7 +23,10 @@ public final class MemberSizes {
     /** A volume closes when its members reach the size of its smallest disk divided by this number. */
     public static final int MEMBERS_PER_DISK = 128;
 
-    /** On tiny disks, smaller members would close within one poll of their size. */
+    /**
+     * The minimum size at which a volume closes. On tiny disks, members would otherwise reach their closing size
+     * between two polls.
+     */
     private static final long MIN_CLOSING_BYTES = 4L << 20;
 
     private final Map<DiskId, DiskStatus> statuses = new HashMap<>();

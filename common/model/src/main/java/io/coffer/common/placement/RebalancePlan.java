@@ -124,7 +124,10 @@ public final class RebalancePlan {
                                 !part.sites().isAny() && !part.sites().names().containsAll(sites));
     }
 
-    /** Repair that lacks sources or room takes no bandwidth, and rebalancing may even make room for it. */
+    /**
+     * Whether repair is copying data to a member now. Repair that lacks sources or room takes no bandwidth, and
+     * rebalancing may even make room for it.
+     */
     private static boolean isBeingFilled(ClusterMap map, UnsettledMember unsettled) {
         Disk disk = map.disks().get(unsettled.member().disk());
         return unsettled.spare() >= 0
@@ -185,7 +188,7 @@ public final class RebalancePlan {
         return range(Outcome::now);
     }
 
-    /** The same after all moves. */
+    /** The {@link #imbalance} after all moves. */
     public double plannedImbalance() {
         return range(Outcome::planned);
     }

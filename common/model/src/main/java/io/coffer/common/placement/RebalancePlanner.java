@@ -50,7 +50,10 @@ public final class RebalancePlanner {
     private final Map<DiskId, List<PlannedVolume>> onDisk = new HashMap<>();
     private final List<RebalancePlan.Move> moves = new ArrayList<>();
 
-    /** Whether the placement rules let any member go from a disk to a node. Without it, every move would search the same sources in vain. */
+    /**
+     * Caches whether the placement rules let any member go from a disk to a node. Without it, every move would search
+     * the same sources in vain.
+     */
     private final Map<Route, Boolean> openRoutes = new HashMap<>();
 
     private record Route(DiskId source, NodeId target) {}
@@ -134,7 +137,7 @@ public final class RebalancePlanner {
         }
     }
 
-    /** @param done gains the disks that find no source */
+    /** @param done the disks for which no source was found; this method adds to the set */
     private boolean moveToEmptiest(Set<DiskId> done, boolean mayCrowd) {
         for (DiskId target : fill.emptiestFirst()) {
             if (!done.contains(target) && moveTo(Objects.requireNonNull(usable.get(target)), mayCrowd)) {

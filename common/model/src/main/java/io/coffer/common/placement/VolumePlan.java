@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * when each of its volumes has a nearly full or a draining member.
  */
 public final class VolumePlan {
-    /** Enough volumes that writers do not queue behind one another when there are few disks. */
+    /** The minimum number of open volumes, so that writers do not queue behind one another when there are few disks. */
     private static final int MIN_VOLUMES = 4;
 
     /** The replicated volumes for each disk. A disk is a member of this number times the width. */
@@ -113,7 +113,7 @@ public final class VolumePlan {
                     disk -> volumes < wanted || lacksShare(disk.id(), wanted) || !reachable.contains(disk.id());
             Optional<Volume> next = next(needsOne, Disk::hasRoom).map(fresh -> substitute(fresh, spare, needsOne));
             if (next.isEmpty() && volumes == 0) {
-                // Without any volume, writers could not tell that the disks are full.
+                // Use full disks too: without any volume, writers could not detect that the disks are full.
                 next = next(disk -> true, disk -> true);
             }
             if (next.isEmpty()) {
@@ -150,7 +150,10 @@ public final class VolumePlan {
         return kind.scheme().layout() instanceof ProtectionScheme.ErasureCoded;
     }
 
-    /** A disk that comes late gets only half its share of coded volumes, as each of them adds a member to many other disks. */
+    /**
+     * Whether a disk has fewer members than its share. For coded volumes half the share suffices, because each further
+     * volume adds a member to many other disks.
+     */
     private boolean lacksShare(DiskId disk, int wanted) {
         int share = (int) Math.min(
                 wanted, choice.share(disk, (long) wanted * kind.scheme().width()));

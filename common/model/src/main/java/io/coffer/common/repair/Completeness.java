@@ -111,7 +111,7 @@ public final class Completeness {
                 volume.scheme(), slot -> isIntact(volume.members().get(slot), slot, available));
     }
 
-    /** The member's own disk counts in addition to the others. */
+    /** Whether the member's own disk and the other sources together cover every write quorum. */
     private static boolean coversEveryQuorum(Volume volume, int index, Set<ChunkSource> others) {
         ChunkSource own = new ChunkSource(index, volume.members().get(index).location());
         return coversEveryQuorum(volume, source -> source.equals(own) || others.contains(source));

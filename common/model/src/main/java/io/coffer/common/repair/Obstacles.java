@@ -115,7 +115,10 @@ final class Obstacles {
                 .filter(location -> map.isGone(location) && !map.isAbandoned(location));
     }
 
-    /** A previous disk has chunks even if it is not known to be complete, as after a second move. */
+    /**
+     * Whether a slot has any chunks. A previous disk counts even if it is not known to be complete, as after a second
+     * move.
+     */
     private static boolean hasChunks(ClusterMap map, Member member) {
         Member.Location previous = member.previous();
         return !member.isBehindFromTheStart() || previous != null && !map.isGone(previous);
@@ -131,7 +134,7 @@ final class Obstacles {
         }
         Predicate<Volume> isCoded = volume -> volume.scheme().layout() instanceof ProtectionScheme.ErasureCoded;
         Predicate<Volume> isPerSite = volume -> volume.scheme() instanceof PerSiteScheme;
-        // The backlog does not tell which kinds it waits for.
+        // The backlog does not record which kinds of volume its extents wait for.
         boolean forSites = map.volumes().values().stream().noneMatch(isCoded)
                 && map.volumes().values().stream().anyMatch(isPerSite);
         String none = forSites ? "no volume across the sites" : "no coded volume";

@@ -9,7 +9,10 @@ import java.util.Map;
 
 /** The limits of repair, which dataservers obey, placement plans with, and the protection plan computes with. Immutable. */
 public final class RepairCapacity {
-    /** The empty members that one disk fills at a time. More would only share its bandwidth, and each would lack redundancy for longer. */
+    /**
+     * The most empty members that one disk fills at a time. More would only share its bandwidth, and each would lack
+     * redundancy for longer.
+     */
     public static final int FILLING_PER_DISK = 2;
 
     /** The rate that the plan assumes for a disk. Repair fills the model of a hard disk with large chunks at this rate, unless clients saturate the disks. */
@@ -19,7 +22,10 @@ public final class RepairCapacity {
     private static final long MIN_BANDWIDTH = 100L << 20;
     private static final int MIN_WORKERS = 4;
 
-    /** Further disks add nothing, because the network and the processors of a node do not grow with them. */
+    /**
+     * The most disks of a node that count towards its repair capacity, because its network and its processors do not
+     * grow with further disks.
+     */
     private static final int MAX_COUNTED_DISKS = 32;
 
     private final Map<NodeId, Integer> disks = new HashMap<>();

@@ -105,7 +105,10 @@ final class Workload {
         return rates.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Nodes repair in parallel, so the slowest one decides, unless the total takes longer because of members that still wait for a disk. */
+    /**
+     * The expected time until repair ends. Nodes repair in parallel, so the slowest one decides, unless the total takes
+     * longer because of members that still wait for a disk.
+     */
     OptionalLong secondsLeft() {
         if (uncounted > 0 || (leftBytes > 0 && bytesPerSecond() == 0)) {
             return OptionalLong.empty();

@@ -27,7 +27,7 @@ public record AccessKey(
         String policy,
         long expiresMillis,
         Rotation rotation) {
-    /** The description that tells the key given at the start from those made later. */
+    /** The description that distinguishes the key that the store is started with from keys that are created later. */
     public static final String ROOT_KEY = "root credentials";
 
     /** The description of the key that a pairing makes. It belongs to its site, and ends with the pairing. */
@@ -36,7 +36,7 @@ public record AccessKey(
     /** The ids of the keys of hosts begin with this and the host's name, so that every log of a request names the host. */
     public static final String HOST_KEY_ID = "root@";
 
-    /** The number of random characters at the end of such an id, which tell a host from its successor. */
+    /** The number of random characters at the end of a host key's id, which distinguish a host from its successor. */
     public static final int HOST_KEY_RANDOM = 6;
 
     private static final String HOST_KEY = "root on the host of the metaserver ";
@@ -58,7 +58,7 @@ public record AccessKey(
         sealedSecret = sealedSecret.asReadOnlyBuffer();
     }
 
-    /** A key of the account itself, with all its rights and without an end. */
+    /** A key of the account itself, with all its rights and without an expiry. */
     public AccessKey(
             String accessKey,
             AccountId account,
@@ -69,12 +69,12 @@ public record AccessKey(
         this(accessKey, account, sealedSecret, description, enabled, createdMillis, "", "", "", 0, Rotation.NEVER);
     }
 
-    /** Whether it has a policy or an end of its own, which makes it a service account. */
+    /** Whether the key has its own policy or expiry, which makes it a service account. */
     public boolean isLimited() {
         return !policy.isEmpty() || expiresMillis != 0;
     }
 
-    /** Whether it may do all that its account may, as every key could before there were users. */
+    /** Whether the key has all the rights of its account, because it belongs to no user and is not limited. */
     public boolean hasAllRights() {
         return user.isEmpty() && !isLimited();
     }
@@ -94,7 +94,7 @@ public record AccessKey(
         return HOST_KEY + metaserver;
     }
 
-    /** Whether a log would seem to name a host by this id. */
+    /** Whether an id could be mistaken for that of a host's key in a log. */
     public static boolean looksLikeHostKey(String id) {
         return id.matches(HOST_KEY_ID + ".+_[A-Z0-9]{" + HOST_KEY_RANDOM + "}");
     }

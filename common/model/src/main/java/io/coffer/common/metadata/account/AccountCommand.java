@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /** Commands that change accounts and their access keys. */
 public sealed interface AccountCommand<R extends Reply> extends SystemGroupCommand<R> {
-    /** ACCOUNT_EXISTS when the id, name or canonical id is taken. */
+    /** Creates an account. It is refused with ACCOUNT_EXISTS if the id, name or canonical id is taken. */
     record CreateAccount(AccountId id, String canonicalId, String name, String email, boolean root, String tenant)
             implements AccountCommand<AccountReply> {
         /** For an account that belongs to no tenant. */

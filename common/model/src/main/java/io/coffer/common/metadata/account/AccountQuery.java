@@ -21,7 +21,7 @@ public sealed interface AccountQuery<R extends Reply> extends SystemGroupQuery<R
         }
     }
 
-    /** NO_SUCH_ACCOUNT. */
+    /** Returns the account with an id, or is refused with NO_SUCH_ACCOUNT. */
     record GetAccount(AccountId id) implements AccountQuery<AccountReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
@@ -35,6 +35,6 @@ public sealed interface AccountQuery<R extends Reply> extends SystemGroupQuery<R
 
     record ListAccounts() implements AccountQuery<AccountsReply> {}
 
-    /** @param account whose, or null for all */
+    /** @param account the owner of the keys; null for all accounts */
     record ListAccessKeys(@Nullable AccountId account) implements AccountQuery<AccessKeysReply> {}
 }

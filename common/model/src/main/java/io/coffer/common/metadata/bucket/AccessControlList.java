@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The grants on a bucket or an object, which apply in addition to policies. The owner is stored elsewhere. */
 public record AccessControlList(List<Grant> grants) {
-    /** More than these are in no list: Amazon's bound. */
+    /** The most grants in a list, as in Amazon S3. */
     public static final int MAX_GRANTS = 100;
 
     public AccessControlList {
@@ -23,7 +23,7 @@ public record AccessControlList(List<Grant> grants) {
         WRITE_ACP,
         FULL_CONTROL;
 
-        /** Whether who has this has the other one too. */
+        /** Whether this permission implies the other one. */
         public boolean includes(Permission other) {
             return this == FULL_CONTROL || this == other;
         }
@@ -50,18 +50,18 @@ public record AccessControlList(List<Grant> grants) {
         }
     }
 
-    /** To whom. */
+    /** The recipient of a grant. */
     public sealed interface Grantee {
         /** @param canonicalId the account's canonical id */
         record User(String canonicalId) implements Grantee {}
 
-        /** Everybody, signed requests or not. */
+        /** All senders, including anonymous ones. */
         record AllUsers() implements Grantee {}
 
-        /** Every account there is. */
+        /** All accounts. */
         record AuthenticatedUsers() implements Grantee {}
 
-        /** Those who deliver access logs. */
+        /** The group that delivers access logs. */
         record LogDelivery() implements Grantee {}
 
         static Grantee fromMessage(ValueMessages.GranteeGroup m) {

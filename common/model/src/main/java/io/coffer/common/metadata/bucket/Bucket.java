@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * A bucket.
  *
  * @param name as its creator spelled it
- * @param region where the creator asked for it; {@code us-east-1} when nothing was asked
+ * @param region the region that its creator requested; {@code us-east-1} if none was requested
  * @param policy the name of its protection policy; empty for the policy that the store is configured with
  * @param partitions in key order; together they cover every key exactly once
  * @param tenant the tenant in which its name is unique, which is that of its owner; empty if the name is unique in the cluster
- * @param anyCase whether every spelling of its name means it, and not only that of its creator
+ * @param anyCase whether its name matches in any letter case, and not only as its creator spelled it
  * @param view null unless it shows another bucket at a past moment
  */
 public record Bucket(
@@ -37,7 +37,10 @@ public record Bucket(
     /** Stands between the former name of a deleted bucket and its id. No client can use it in a name. */
     private static final char BEFORE_ID = '~';
 
-    /** A bucket's life. Only {@link #ACTIVE} buckets exist for S3 clients, and those that are being deleted until they are. */
+    /**
+     * The stages of a bucket's life. S3 clients see only {@link #ACTIVE} buckets, and buckets whose deletion has not
+     * finished yet.
+     */
     public enum State {
         CREATING,
         ACTIVE,
@@ -50,12 +53,15 @@ public record Bucket(
         partitions = List.copyOf(partitions);
     }
 
-    /** Whether jobs move its bytes. Under a recovery window, they go on during and after its deletion. */
+    /**
+     * Whether background jobs may move the bucket's data. Under a recovery window, they continue during and after its
+     * deletion.
+     */
     public boolean hasUpkeep() {
         return state == State.ACTIVE || (state != State.CREATING && window().isOn());
     }
 
-    /** The name that tells it from the buckets of all tenants: {@code tenant:name}, or the name alone. */
+    /** The name that is unique among the buckets of all tenants: {@code tenant:name}, or the name alone. */
     public String qualifiedName() {
         return new BucketName(tenant, name).toString();
     }
@@ -76,7 +82,7 @@ public record Bucket(
         return tenant.equals(asked.tenant()) && isNamed(asked.name());
     }
 
-    /** Whether a spelling of its name begins so. */
+    /** Whether any accepted spelling of the bucket's name begins with the prefix. */
     public boolean hasPrefix(String prefix) {
         return anyCase ? BucketName.fold(name).startsWith(BucketName.fold(prefix)) : name.startsWith(prefix);
     }
@@ -182,8 +188,9 @@ public record Bucket(
     }
 
     /**
-     * Orders the deletions of a bucket whose partitions cannot be closed in one step. A deletion that gives up raises the fence before it reopens them,
-     * so no other deletion can finish with a partition that is open again. 0 for a bucket of one partition that was never brought back.
+     * The fencing number that orders concurrent deletions of a bucket whose partitions cannot be closed in one step. A
+     * deletion that gives up raises the fence before it reopens them, so no other deletion can finish with a partition
+     * that is open again. It is 0 for a bucket of one partition that was never undeleted.
      */
     public long deletionFence() {
         return partitions.size() > 1 || window().undeletedMillis() != 0 ? settings.revision() + 1 : 0;

@@ -19,7 +19,7 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      *
      * @param foldedName {@link BucketName#folded}
      * @param policy the name of its protection policy, or empty for the default of its owner or of the cluster; NO_SUCH_POLICY
-     * @param settings those it begins with; it has no documents yet
+     * @param settings the initial settings, which have no documents yet
      * @param tenant the owner's tenant, if the name need only be unique there; otherwise empty
      * @param anyCase whether every spelling of the name means the bucket
      */
@@ -72,16 +72,20 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
     /** Marks the intent to delete, before its partitions are closed. Idempotent. */
     record BeginBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {}
 
-    /** Takes the intent back, when a partition was not empty; its closed partitions have been reopened. A purge goes on. */
+    /**
+     * Cancels a deletion that has found a partition not empty, after the closed partitions were reopened. A purge is
+     * not cancelled.
+     */
     record CancelBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {}
 
     /** Marks the intent to delete a bucket with everything in it that isn't locked. Idempotent. */
     record BeginPurge(BucketId bucket) implements BucketCommand<Reply.Done> {}
 
     /**
-     * Says how far a purge is. Unknown ones change nothing.
+     * Records the progress of a purge. It changes nothing if the purge is unknown.
      *
-     * @param ended that only locked versions are left: its partitions are open again, and so is the bucket then
+     * @param ended whether only locked versions are left. The partitions are then open again, and this command reopens
+     *     the bucket
      */
     record NotePurge(BucketId bucket, long versions, long bytes, long kept, boolean ended)
             implements BucketCommand<Reply.Done> {}
@@ -179,7 +183,7 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
     /**
      * Stores a document of a bucket in the place of the one before.
      *
-     * @param content null to have none
+     * @param content null to remove the document
      * @param ifRevision the revision of the document to replace, or 0 if there must be none; any other is refused with
      *     STALE_EPOCH. Null to replace whichever
      * @param resealed whether only the sealing of its secrets differs. That is no change of a setting, and a deleted bucket takes it too
@@ -201,6 +205,6 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
         }
     }
 
-    /** Says that every partition has the settings of a revision, or later ones. Idempotent. */
+    /** Records that every partition has the settings of a revision, or later ones. Idempotent. */
     record NoteSettingsApplied(BucketId bucket, long revision) implements BucketCommand<BucketReply> {}
 }

@@ -9,7 +9,10 @@ package io.coffer.common.metadata.bucket;
 public record BucketName(String tenant, String name) {
     private static final char QUALIFIER = ':';
 
-    /** It sorts before every character of a name, so that buckets are stored in the order of their names whatever their tenants are. */
+    /**
+     * The separator between name and tenant. It sorts before every character of a name, so that buckets are stored in
+     * the order of their names whatever their tenants are.
+     */
     private static final char BEFORE_TENANT = ' ';
 
     /** Reads a name with or without a tenant. The tenant may be in any letter case. */
@@ -20,7 +23,10 @@ public record BucketName(String tenant, String name) {
                 : new BucketName(fold(qualified.substring(0, colon)), qualified.substring(colon + 1));
     }
 
-    /** Turns the capitals of ASCII into small letters. Other letters stay, so that none of them can stand in for one of ASCII. */
+    /**
+     * Converts ASCII letters to lower case. Other letters are unchanged, so that none of them can turn into an ASCII
+     * letter.
+     */
     public static String fold(String text) {
         char[] folded = null;
         for (int i = 0; i < text.length(); i++) {

@@ -34,9 +34,9 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
     }
 
     /**
-     * Buckets by name.
+     * Lists buckets in the order of their names.
      *
-     * @param owner whose, or null for all
+     * @param owner the owner of the buckets; null for all owners
      * @param prefix see {@link Bucket#hasPrefix}
      * @param after the {@link Bucket#qualifiedName} behind which the page starts; empty for the beginning
      * @param region only of this region; empty for all
@@ -95,7 +95,10 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
         }
     }
 
-    /** Purges that are under way, and behind them those that have ended at locked versions; at most 1,000. */
+    /**
+     * Lists the purges that are under way, followed by those that have ended because only locked versions are left; at
+     * most 1,000.
+     */
     record ListPurges() implements BucketQuery<PurgesReply> {}
 
     record GetDefaultPolicies() implements BucketQuery<DefaultPoliciesReply> {}

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param partition the settings that the bucket's partitions also need
  * @param ownership null where there are no ownership controls
  * @param publicAccessBlock null where there is none
- * @param accelerationSuspended whether acceleration was switched off explicitly, which changes nothing but what is told
+ * @param accelerationSuspended whether acceleration was switched off explicitly, which only affects the reported status
  * @param encryption null where nobody has set any
- * @param documents the revision that brought each document there is
+ * @param documents the revision at which each existing document was stored
  * @param revision rises with every change; 0 for a bucket from before there were settings
  * @param applied every partition has the settings of this revision, or later ones
  */
@@ -36,7 +36,7 @@ public record BucketSettings(
         documents = Map.copyOf(documents);
     }
 
-    /** Nothing but versioning, which is known from a time before there were revisions. */
+    /** The settings of a bucket that has stored only its versioning, and so has no revision. */
     public static BucketSettings of(Versioning versioning) {
         return new BucketSettings(
                 new PartitionSettings(versioning, ObjectLock.OFF, 0),
@@ -59,18 +59,18 @@ public record BucketSettings(
         return documents.getOrDefault(kind, 0L);
     }
 
-    /** These as the first revision of a new bucket, whose partitions get them when they are opened. */
+    /** These settings as the first revision of a new bucket, whose partitions get them when they are opened. */
     public BucketSettings asFirst() {
         return withPartition(partition.versioning(), partition.lock(), 1).withApplied(1);
     }
 
-    /** These as a later revision than others, which some partition may have. */
+    /** These settings with a revision after that of the others, which some partition may already have. */
     public BucketSettings after(BucketSettings others) {
         return withPartition(partition.versioning(), partition.lock(), others.revision + 1)
                 .withApplied(others.applied);
     }
 
-    /** These without what tells revisions apart. */
+    /** Whether two settings are equal apart from their revision numbers. */
     public boolean sameAs(BucketSettings others) {
         return asFirst().equals(others.asFirst());
     }
@@ -233,7 +233,7 @@ public record BucketSettings(
                 newApplied);
     }
 
-    /** All but versioning; null when nothing else was ever set. */
+    /** Encodes all settings except the versioning; null if nothing else was ever set. */
     public ValueMessages.@Nullable BucketSettings toMessage() {
         if (this.equals(BucketSettings.of(partition.versioning()))) {
             return null;

@@ -2,7 +2,7 @@ package io.coffer.common.metadata.bucket;
 
 import io.coffer.proto.metadata.ValueMessages;
 
-/** The settings of a bucket that are documents: kept whole, fetched by who needs them. */
+/** The bucket settings that are stored as separate documents, and are fetched only when they are needed. */
 public enum DocumentKind {
     POLICY,
     CORS,

@@ -26,7 +26,7 @@ public record HoldDuration(int days, int years) {
         }
     }
 
-    /** Null stands for no hold, which is shorter than any other. */
+    /** Whether one duration is shorter than another. Null stands for no hold, which is shorter than any hold. */
     public static boolean isShorter(@Nullable HoldDuration one, @Nullable HoldDuration other) {
         return other != null && (one == null || one.nominalDays() < other.nominalDays());
     }

@@ -4,7 +4,7 @@ import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a bucket's versions can be locked, which once it is so stays so.
+ * A bucket's Object Lock configuration. Once it is enabled, it cannot be disabled.
  *
  * @param defaultRetention the retention of new versions that are written without one; null for none
  */
@@ -12,7 +12,7 @@ public record ObjectLock(boolean enabled, @Nullable DefaultRetention defaultRete
     public static final ObjectLock OFF = new ObjectLock(false, null);
 
     /**
-     * For how long a new version is retained.
+     * The retention that a new version gets by default.
      *
      * @param days 0 if it is given in years. With an event hold, it is the minimum, and both may be 0
      * @param years 0 if it is given in days

@@ -3,16 +3,16 @@ package io.coffer.common.metadata.bucket;
 import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
-/** Whom an object belongs to that another account writes, and whether access control lists count. */
+/** Decides who owns an object that another account writes, and whether access control lists apply. */
 public enum ObjectOwnership {
     /** The bucket's owner; access control lists don't count. */
     BUCKET_OWNER_ENFORCED,
-    /** The bucket's owner, if the writer says so. */
+    /** The bucket's owner, if the writer grants it full control. */
     BUCKET_OWNER_PREFERRED,
     /** The writer. */
     OBJECT_WRITER;
 
-    /** As S3 writes it. */
+    /** The name of the setting in S3's documents. */
     public String text() {
         return switch (this) {
             case BUCKET_OWNER_ENFORCED -> "BucketOwnerEnforced";

@@ -28,13 +28,16 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
         }
     }
 
-    /** Tells a partition, also a closed one, its settings. Those of an older revision than its own change nothing. Idempotent. */
+    /**
+     * Gives a partition its settings, even if it is closed. Settings of an older revision than its own change nothing.
+     * Idempotent.
+     */
     record ApplySettings(BucketId bucket, PartitionId partition, PartitionSettings settings)
             implements PartitionCommand<Reply.Done> {}
 
     /**
-     * Stops serving a partition for good unless it is reopened. BUCKET_NOT_EMPTY while it has versions or delete markers;
-     * uploads in progress are aborted. INVALID_ARGUMENT if it has seen a higher {@link Bucket#deletionFence}. Idempotent.
+     * Stops serving a partition until it is reopened. BUCKET_NOT_EMPTY while it has versions or delete markers; uploads
+     * in progress are aborted. INVALID_ARGUMENT if it has seen a higher {@link Bucket#deletionFence}. Idempotent.
      */
     record ClosePartition(BucketId bucket, PartitionId partition, long fence) implements PartitionCommand<Reply.Done> {
         public ClosePartition(BucketId bucket, PartitionId partition) {

@@ -7,7 +7,8 @@ import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partition a caller believes a key lives in; the group refuses with {@link Refusal#WRONG_PARTITION} if that is over.
+ * The partition a caller believes a key lives in; the group refuses with {@link Refusal#WRONG_PARTITION} if that is no
+ * longer true.
  *
  * @param convertedMillis the last {@link PolicyChange} that the caller knows, and therefore the policy under which it writes
  * @param origin null unless the caller knows that the bucket has subscriptions

@@ -4,11 +4,11 @@ import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
 
 /**
- * The bucket settings that decide which data is kept. Its partitions have them too and go by their own, so that a
- * gateway with an old view of the bucket can't lose anything.
+ * The bucket settings that decide which data is kept. Each partition has its own copy and obeys it, so that a gateway
+ * with an outdated view of the bucket cannot cause data loss.
  *
- * @param revision the bucket's revision that brought them; 0 where nobody has told a partition yet, which then goes by what commands
- *     say
+ * @param revision the bucket's revision at which they were set; 0 if the partition has received no settings yet, in
+ *     which case it uses those in each command
  * @param quotas the ids of the quotas that the bucket counts towards
  * @param mfaDelete whether the removal of a version needs a one-time code
  */

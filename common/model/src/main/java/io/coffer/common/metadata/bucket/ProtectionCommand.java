@@ -11,7 +11,9 @@ public sealed interface ProtectionCommand extends SystemGroupCommand<Reply.Done>
     /** Puts a policy into the cluster map. The same definition again changes nothing; another one is refused with POLICY_EXISTS. */
     record CreatePolicy(ProtectionPolicy policy) implements ProtectionCommand {}
 
-    /** Takes a policy out of the cluster map. NO_SUCH_POLICY; POLICY_IN_USE, whose detail says who names it. */
+    /**
+     * Takes a policy out of the cluster map. NO_SUCH_POLICY; POLICY_IN_USE, whose detail names the user of the policy.
+     */
     record DeletePolicy(String name) implements ProtectionCommand {}
 
     /**

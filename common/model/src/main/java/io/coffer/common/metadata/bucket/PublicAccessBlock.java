@@ -2,7 +2,7 @@ package io.coffer.common.metadata.bucket;
 
 import io.coffer.proto.metadata.ValueMessages;
 
-/** Which grants to the public a bucket refuses to be given, and which it ignores. */
+/** The flags that make a bucket refuse new public grants and ignore existing ones. */
 public record PublicAccessBlock(
         boolean blockPublicAcls, boolean ignorePublicAcls, boolean blockPublicPolicy, boolean restrictPublicBuckets) {
     /** Whether this block has every flag of the other. */

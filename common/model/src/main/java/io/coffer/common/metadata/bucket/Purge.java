@@ -1,12 +1,12 @@
 package io.coffer.common.metadata.bucket;
 
 /**
- * The deletion of all that is in a bucket, and of the bucket.
+ * The progress of deleting a bucket together with all its content.
  *
  * @param begunMillis since 1970
- * @param versions that were deleted, delete markers included
+ * @param versions the number of deleted versions, including delete markers
  * @param bytes the size of those versions
- * @param kept locked versions that were met
- * @param ended whether only locked versions are left, and the bucket with them
+ * @param kept the number of locked versions that were found
+ * @param ended whether the purge has stopped because only locked versions are left, so that the bucket remains
  */
 public record Purge(Bucket bucket, long begunMillis, long versions, long bytes, long kept, boolean ended) {}

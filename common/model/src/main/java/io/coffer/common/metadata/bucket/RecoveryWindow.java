@@ -9,14 +9,14 @@ import java.time.Duration;
  * @param lengthMillis the time for which removed versions are kept; 0 for no window
  * @param pinnedMicros the earliest moment that a view or a rollback needs; 0 for none
  * @param rollback the id of the rollback that may write; 0 for none
- * @param undeletedMillis the time at which the bucket was last brought back; 0 for never
+ * @param undeletedMillis the time at which the bucket was last undeleted; 0 for never
  * @param purgedMicros the moment up to which the history was given up early; 0 for none
  */
 public record RecoveryWindow(
         long lengthMillis, long pinnedMicros, long rollback, long undeletedMillis, long purgedMicros) {
     public static final RecoveryWindow NONE = ofLength(0);
 
-    /** The bound of every length and lifetime. */
+    /** The upper limit of a window's length and of a view's lifetime. */
     public static final Duration LONGEST = Duration.ofDays(36_500);
 
     public static RecoveryWindow ofLength(long millis) {

@@ -58,7 +58,8 @@ public sealed interface ChangeCommand<R extends Reply> extends BucketGroupComman
     }
 
     /**
-     * Stores the progress of a consumer's work beside the entries, which ends its failure. Only the holder of its cursor may do so; the refusals are those of {@link AdvanceCursor}.
+     * Stores the progress of a consumer's work other than delivering entries, such as a scan, and clears its failure.
+     * Only the holder of its cursor may do so; the refusals are those of {@link AdvanceCursor}.
      *
      * @param definitionHash the hash code of the definition that it has followed. If that was replaced meanwhile, it is woken at once
      * @param wakeAfterMillis the time until it has more of that work; negative for never

@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param failures the number of attempts that have failed in a row
  * @param failure the reason of the last of them
  * @param retryMillis the time of the next attempt after a failure
- * @param wakeMillis the time at which it has work beside the entries; 0 for never
+ * @param wakeMillis the time at which it has work other than delivering entries; 0 for never
  */
 public record ChangeCursor(
         String consumer,
@@ -31,7 +31,7 @@ public record ChangeCursor(
         implements Reply {
     public static final Duration LEASE = Duration.ofSeconds(30);
 
-    /** No consumer plans a turn further ahead. */
+    /** The longest time for which a consumer schedules its next turn ahead. */
     public static final Duration LONGEST_WAIT = Duration.ofDays(1);
 
     public static ChangeCursor at(String consumer, boolean watch, long position) {
@@ -44,7 +44,10 @@ public record ChangeCursor(
                 consumer, watch, position, 0, millis, deliveredMillis, failures, failure, retryMillis, wakeMillis);
     }
 
-    /** The cursor without the lease and the waits that a clock which was ahead has set. */
+    /**
+     * The cursor without any lease or wait that lies too far in the future, because it was set by a clock that was
+     * ahead.
+     */
     public ChangeCursor correctedAt(long nowMillis) {
         long latest = nowMillis + LONGEST_WAIT.toMillis();
         return new ChangeCursor(

@@ -23,7 +23,8 @@ public record ChangeLogsReply(ChangeTotals totals, List<Log> logs, ByteBuffer ne
 
     /**
      * @param waiting the stored entries behind its cursor
-     * @param lost the entries that were dropped before it had acknowledged them, and of which it has not been told yet
+     * @param lost the entries that were dropped before it had acknowledged them, and that have not been reported to it
+     *     yet
      * @param oldestMillis the time of the first waiting entry; 0 for none
      * @param setAside the changes that it has passed and keeps for later
      */

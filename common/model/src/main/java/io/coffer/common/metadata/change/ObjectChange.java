@@ -47,7 +47,7 @@ public record ObjectChange(
     /** A longer header is left out, which bounds the size of an entry. */
     private static final int MAX_ANNOUNCED_CHARS = 1024;
 
-    /** The constants have the names of those in the message. */
+    /** The kind of change. The constants have the same names as in the protobuf message. */
     public enum Kind {
         OBJECT_PUT,
         UPLOAD_COMPLETED,
@@ -70,7 +70,7 @@ public record ObjectChange(
         IN_OTHER_GROUP
     }
 
-    /** The constants have the names of those in the message. */
+    /** The cause of a change. The constants have the same names as in the protobuf message. */
     public enum Cause {
         BY_CLIENT,
         BY_LIFECYCLE,
@@ -94,7 +94,7 @@ public record ObjectChange(
         return with(kind, origin, null);
     }
 
-    /** Without the parts that only events and watches need. */
+    /** The entry without the fields that only events and watches need. */
     public ObjectChange brief() {
         return with(kind, origin.brief(), null);
     }

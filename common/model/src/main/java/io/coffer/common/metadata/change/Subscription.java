@@ -9,12 +9,12 @@ import java.util.List;
  * A consumer of a bucket's change log.
  *
  * @param definition the consumer's own settings. The log keeps them, so that it can be consumed after the bucket is deleted
- * @param scans whether it has work beside the entries, so that a new definition wakes it
+ * @param scans whether it has work other than delivering entries, so that a new definition wakes it
  * @param idClass from 1 to {@link #ID_CLASSES}, the class of the version ids that the bucket gives out; 0 for any. Buckets that replicate to each other have
  *     different id classes, so that they never give the same id to two versions
  */
 public record Subscription(String consumer, ByteBuffer definition, boolean scans, int idClass) {
-    /** The most that one bucket may have. */
+    /** The most subscriptions of one bucket. */
     public static final int MAX_PER_BUCKET = 16;
 
     public static final int ID_CLASSES = 16;

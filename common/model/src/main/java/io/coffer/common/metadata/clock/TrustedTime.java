@@ -14,13 +14,23 @@ import java.time.Duration;
  * downtime, which looks the same, it stays behind until the store has run with the new time for a {@link #TRIAL}.
  */
 public final class TrustedTime {
-    /** The time of day is believed at once if it leads by no more, so that restarts and elections delay nothing. All replicas must agree on this. */
+    /**
+     * The most by which the time of day may lead the lock clock and still be trusted at once, so that restarts and
+     * elections delay nothing. All replicas must agree on this.
+     */
     public static final Duration SLACK = Duration.ofHours(1);
 
-    /** Long enough for somebody to notice a wrong clock, with which no client can sign. All replicas must agree on this. */
+    /**
+     * The time for which the store must run after a jump of the clocks before it trusts the new time. It is long enough
+     * for an operator to notice a wrong clock, which makes the signatures of all clients fail. All replicas must agree
+     * on this.
+     */
     public static final Duration TRIAL = Duration.ofDays(7);
 
-    /** A single jump of more than this raises an alarm. A store may be switched off for a long weekend. All replicas must agree on this. */
+    /**
+     * A single jump of more than this raises an alarm. The limit allows a store to be switched off for a long weekend.
+     * All replicas must agree on this.
+     */
     public static final Duration LARGE_JUMP = Duration.ofDays(4);
 
     /** A group's time counts as ahead of the clocks beyond this difference. The hosts of a cluster differ by less. All replicas must agree on this. */
@@ -28,12 +38,18 @@ public final class TrustedTime {
 
     private TrustedTime() {}
 
-    /** The present, given the latest time of the metadata and the time of day. */
+    /**
+     * The time with which new things are dated: the latest time of the metadata, or the time of day if the metadata are
+     * more than {@link #MAX_SKEW} ahead of it.
+     */
     public static long date(long reachedMillis, long nowMillis) {
         return reachedMillis - nowMillis > MAX_SKEW.toMillis() ? nowMillis : reachedMillis;
     }
 
-    /** The trusted time at a time of day. That costs a query, and a command if the system group's last one does not confirm the time. */
+    /**
+     * The trusted time at a time of day. It costs a query, and also a command if the system group's last command does
+     * not confirm the time.
+     */
     public static <X extends Exception> long at(SystemGroupCalls<X> system, long nowMillis) throws X {
         if (nowMillis <= limit(system)) {
             return nowMillis;

@@ -31,7 +31,7 @@ public record BackupMarks(Map<GroupId, Long> finished, Map<GroupId, Long> begun)
     private static final Pattern FORM = Pattern.compile(HEAD + MARKS + BEGUN + MARKS + "\n");
     private static final Pattern MARK = Pattern.compile("(\\d+)=(\\d+)");
 
-    /** The marks of so many groups fill a sixth of a named value. */
+    /** The most groups that have a mark. Their marks fill a sixth of a named value. */
     private static final int MAX_GROUPS = 1000;
 
     public BackupMarks {

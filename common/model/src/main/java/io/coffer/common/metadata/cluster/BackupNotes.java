@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 /**
  * The record of a cluster's metadata backups: a named value of the system group. The text is described in docs/internals/formats/backup-notes.md.
  *
- * @param history tells the backups of a cluster from those that it made before it was restored: the two have the same id, and must not write to one
- *     place. Each restore makes another one
- * @param lastMillis when the newest backup that is whole was made; 0 if there is none
+ * @param history distinguishes the backups of a cluster from those that it made before it was restored. The cluster
+ *     keeps its id in a restore, but must not write both series to one location, so each restore creates a new value
+ * @param lastMillis the time of the newest complete backup; 0 if there is none
  */
 public record BackupNotes(UUID history, long lastMillis) {
 

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The answer to a report of missed writes.
  *
- * @param stale volumes whose members have changed since the write: it doesn't count
+ * @param stale the volumes whose members have changed since the write, which therefore must not be acknowledged
  */
 public record BehindReply(List<VolumeId> stale) implements Reply {
     public BehindReply {

@@ -9,12 +9,16 @@ import java.nio.ByteBuffer;
 
 /** Commands that change the cluster as a whole: its id, its version, its join tokens and its named values. */
 public sealed interface ClusterCommand<R extends Reply> extends SystemGroupCommand<R> {
-    /** Names the cluster; refused with INVALID_ARGUMENT when it has another name already. Idempotent. */
+    /**
+     * Sets the id of the cluster. It is refused with INVALID_ARGUMENT if the cluster already has another id.
+     * Idempotent.
+     */
     record InitializeCluster(ClusterId cluster) implements ClusterCommand<Reply.Done> {}
 
     /**
-     * Raises the version of the cluster, for good; a lower one than it has changes nothing. VERSION_TOO_LOW while a node doesn't know it,
-     * or a metaserver or gateway of a serving cluster is away. The bucket groups follow by {@link RaiseGroupVersion}.
+     * Raises the version of the cluster irreversibly; a version below the current one changes nothing. VERSION_TOO_LOW
+     * while a node doesn't know it, or a metaserver or gateway of a serving cluster is away. The bucket groups follow
+     * by {@link RaiseGroupVersion}.
      */
     record RaiseClusterVersion(int version) implements ClusterCommand<Reply.Done> {}
 

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The id and the version of the cluster.
  *
  * @param version the cluster version
- * @param nodes which versions the programs of the nodes know that the leader has heard lately; none from one that knows of no versions
+ * @param nodes the cluster versions that each node supports, for the nodes that have recently reported to the leader;
+ *     empty if the leader predates versioning
  */
 public record ClusterIdReply(@Nullable ClusterId cluster, int version, Map<NodeId, KnownVersions> nodes)
         implements Reply {

@@ -6,17 +6,23 @@ import io.coffer.common.metadata.SystemGroupQuery;
 
 /** Queries about the cluster as a whole: its id, its version, its join tokens and its named values. */
 public sealed interface ClusterQuery<R extends Reply> extends SystemGroupQuery<R> {
-    /** @param revisionOnly whether the reply may be a map without entries, which only tells the revision */
+    /** @param revisionOnly whether the reply may be a map without entries, which only carries the revision */
     record GetClusterMap(boolean revisionOnly) implements ClusterQuery<ClusterMapReply> {
         public GetClusterMap() {
             this(false);
         }
     }
 
-    /** How often writes have passed a member of a volume by; see {@link VolumeCommand.MemberCaughtUp}. NO_SUCH_VOLUME. */
+    /**
+     * Returns how often a member of a volume has missed writes; see {@link VolumeCommand.MemberCaughtUp}.
+     * NO_SUCH_VOLUME.
+     */
     record GetMemberMarks(VolumeId volume, int index) implements ClusterQuery<MarksReply> {}
 
-    /** The cluster's name, null in the reply before the first start finished; its version, and which versions its nodes know. */
+    /**
+     * Returns the cluster's id, its version and the versions that its nodes support. The id is null until the first
+     * start has finished.
+     */
     record GetClusterId() implements ClusterQuery<ClusterIdReply> {}
 
     record ListTokens() implements ClusterQuery<TokensReply> {}

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The report that a process sends to the leader of the system group every second.
  *
- * @param disks a dataserver's, as it sees them; empty for the others
+ * @param disks the statuses of a dataserver's disks; empty for the other roles
  * @param millis its own time of day
  * @param versions the cluster versions that the node's program knows
  * @param self a dataserver as it registers itself, by which a restore finds it; empty for the others

@@ -8,19 +8,23 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Chunks that the metadata don't name and that stay on their disks all the same until an operator decides. It is a named value of the
- * system group, so that whoever serves the admin interface can show it and pass on the operator's word. The text is described in
- * docs/internals/formats/held-orphans.md.
+ * Orphaned chunks, which the metadata do not reference, that are kept on their disks until an operator decides. It is a
+ * named value of the system group, so that any server of the admin interface can show it and record the operator's
+ * approval. The text is described in docs/internals/formats/held-orphans.md.
  *
- * @param restoredMillis when it was last seen that a disk has obeyed a newer cluster map than there is: the metadata were restored from an
- *     older copy then, and know nothing of what was written in between; 0 if that was never seen
+ * @param restoredMillis the last time at which a disk was found to have obeyed a newer cluster map than the current
+ *     one, or 0 for never. That shows that the metadata were restored from an older copy, and lack the writes since
+ *     that copy
  * @param items at most one for each disk and reason
  */
 public record HeldOrphans(long restoredMillis, List<Item> items) {
 
     public static final HeldOrphans NONE = new HeldOrphans(0, List.of());
 
-    /** More disks than this have no item: the value has a bound, and an operator who sees so many needn't see all. */
+    /**
+     * The most items that are stored, because a named value has a size limit. An operator who sees this many does not
+     * need the others.
+     */
     private static final int MAX_ITEMS = 1000;
 
     private static final String FIRST_LINE = "coffer-held-orphans: 1";
@@ -28,18 +32,21 @@ public record HeldOrphans(long restoredMillis, List<Item> items) {
 
     /** Why chunks are held. */
     public enum Reason {
-        /** They are a larger part of the disk than uploads that broke off leave. */
+        /** The orphans take up more of the disk than interrupted uploads would explain. */
         MANY,
-        /** The metadata were restored from an older copy, and some of the chunks are older than that. */
+        /** The metadata were restored from an older copy, and some of the chunks were stored before the restore. */
         RESTORED,
-        /** They are older than the metadata, which therefore can't know of them. No operator's word deletes these. */
+        /**
+         * The chunks are older than the metadata, which therefore cannot reference them. Not even an operator can
+         * approve their deletion.
+         */
         OLDER
     }
 
     /**
      * The chunks of one disk that are held for one reason.
      *
-     * @param allowed whether an operator has said that so many may be deleted, once
+     * @param allowed whether an operator has approved the deletion of this amount, for one scan
      */
     public record Item(DiskId disk, Reason reason, long chunks, long bytes, boolean allowed) {
         private Item allow() {
@@ -51,14 +58,14 @@ public record HeldOrphans(long restoredMillis, List<Item> items) {
         items = List.copyOf(items.subList(0, Math.min(items.size(), MAX_ITEMS)));
     }
 
-    /** The same, with other items for a disk. */
+    /** Returns a copy in which the items of a disk are replaced. */
     public HeldOrphans with(DiskId disk, List<Item> found) {
         List<Item> changed = new ArrayList<>(without(item -> item.disk().equals(disk)));
         changed.addAll(found);
         return new HeldOrphans(restoredMillis, changed);
     }
 
-    /** The same, with only the disks that still exist. */
+    /** Returns a copy with only the items of the disks that still exist. */
     public HeldOrphans of(Predicate<DiskId> exists) {
         return new HeldOrphans(restoredMillis, without(item -> !exists.test(item.disk())));
     }
@@ -71,7 +78,7 @@ public record HeldOrphans(long restoredMillis, List<Item> items) {
         return new HeldOrphans(millis, items);
     }
 
-    /** The same after an operator's word for a disk. */
+    /** Returns a copy in which an operator has approved the deletion of a disk's orphans. */
     public HeldOrphans allow(DiskId disk) {
         return new HeldOrphans(
                 restoredMillis,

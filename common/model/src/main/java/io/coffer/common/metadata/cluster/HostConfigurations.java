@@ -39,7 +39,7 @@ public record HostConfigurations(
         return new HostConfigurations(new TreeMap<>(Map.of(location, all)), rootKeys);
     }
 
-    /** Empty if no listed location ends with this name. */
+    /** The location of the host with this name; empty if no listed location ends with it. */
     public String locationOf(String host) {
         return byLocation.keySet().stream()
                 .filter(location -> location.endsWith("/" + host))

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param secretHash SHA-256 of the secret
  * @param expiresMillis since 1970
  * @param node the node that redeemed the token; null while it is unused
- * @param keyHash SHA-256 of that node's public key; empty while nobody has
+ * @param keyHash SHA-256 of that node's public key; empty while the token is unused
  * @param forHosts whether it is a host token, which admits no node itself but is exchanged for any number of one-time tokens
  * @param parent the id of the host token that it was exchanged for; may be empty
  */

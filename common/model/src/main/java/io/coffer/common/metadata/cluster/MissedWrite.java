@@ -3,7 +3,7 @@ package io.coffer.common.metadata.cluster;
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.metadata.ClusterMessages;
 
-/** A chunk that a member missed: of an extent born at the time and written under the volume's epoch. */
+/** A chunk that a member has missed, described by its extent's creation time and the volume epoch of the write. */
 public record MissedWrite(VolumeId volume, long epoch, int index, long bornMillis) {
     public ClusterMessages.MissedWrite toMessage() {
         return ClusterMessages.MissedWrite.newBuilder()

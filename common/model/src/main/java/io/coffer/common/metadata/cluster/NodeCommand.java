@@ -21,19 +21,20 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
      * another node has the name and does not yield it, or when the node had another role.
      */
     record RegisterNode(Node node) implements NodeCommand<Reply.Done> {
-        /** Begins the refusal of a node whose name another one has. */
+        /** The beginning of the refusal's message when another node already has the name. */
         public static final String NAME_TAKEN = "another node is called ";
     }
 
     /** Sets a node's state, which the leader derives from its heartbeats. LOST ends its maintenance. NO_SUCH_NODE. */
     record SetNodeState(NodeId node, Node.State state) implements NodeCommand<Reply.Done> {}
 
-    /** NO_SUCH_NODE. */
+    /** Begins or cancels the drain of a node. NO_SUCH_NODE. */
     record SetNodeDraining(NodeId node, boolean draining) implements NodeCommand<Reply.Done> {}
 
     /**
-     * Begins, changes or ends the maintenance of a node. NO_SUCH_NODE; STALE_EPOCH if the maintenance of any node has changed since the sender
-     * has looked, so that two operators cannot each take down a node on which the other one relies.
+     * Begins, changes or ends the maintenance of a node. NO_SUCH_NODE; STALE_EPOCH if the maintenance of any node has
+     * changed since the sender read the map, so that two operators cannot each take down a node on which the other one
+     * relies.
      *
      * @param untilMillis 0 ends it
      * @param expectedEnds the result of {@link #ends} for the nodes as the sender knows them
@@ -62,8 +63,8 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
     record SetDiskDraining(DiskId disk, boolean draining) implements NodeCommand<Reply.Done> {}
 
     /**
-     * Takes a node and its disks off the map, for good: from then on whatever it asks is refused with NODE_REMOVED. NODE_IN_USE while a
-     * volume or a metadata group has a member there.
+     * Removes a node and its disks from the map permanently. All its later calls are refused with NODE_REMOVED.
+     * NODE_IN_USE while a volume or a metadata group has a member there.
      *
      * @param inOrder whether the node is to destroy its keys. The logs of all groups must have dropped it too
      */
@@ -97,14 +98,15 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
     /** Marks a disk as much slower than its peers, or removes the mark. */
     record SetDiskSlow(DiskId disk, boolean slow) implements NodeCommand<Reply.Done> {}
 
-    /** Takes a disk that was lost for good off the map; NODE_IN_USE while a volume has a member there. */
+    /** Removes a permanently lost disk from the map; NODE_IN_USE while a volume has a member there. */
     record RemoveDisk(DiskId disk) implements NodeCommand<Reply.Done> {}
 
     /**
-     * Gives a dataserver that has no disks yet those that it has found. Passes over a disk that its node is using, and over an outdated copy of
-     * one; the map tells the outcome.
+     * Assigns the disks that a dataserver has found to that dataserver, which must have none yet. It skips a disk that
+     * another node is using, and an outdated copy of a disk; the cluster map shows the outcome.
      *
-     * @param emptyPaths get placeholders if a disk is adopted, because further disks may be missing there
+     * @param emptyPaths the paths that get placeholders if a disk is adopted, because further disks may be missing
+     *     there
      */
     record AdoptDisks(NodeId node, List<Found> disks, List<String> emptyPaths) implements NodeCommand<Reply.Done> {
         /**
@@ -127,7 +129,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
     /**
      * Adds or replaces a metadata group's intended members. New ones are behind until {@link SetGroupBehind} says otherwise.
      *
-     * @param expected the members before, without which it is refused; empty for whatever they are
+     * @param expected the members that the group must have before the change, or else it is refused; empty for any
      */
     record SetGroup(MetadataGroup group, List<NodeId> expected) implements NodeCommand<Reply.Done> {
         public SetGroup {
@@ -139,7 +141,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
         }
     }
 
-    /** Says which members of a metadata group are behind; nodes that aren't members count for nothing. */
+    /** Records which members of a metadata group are behind. Nodes that aren't members are ignored. */
     record SetGroupBehind(GroupId group, List<NodeId> behind) implements NodeCommand<Reply.Done> {
         public SetGroupBehind {
             behind = List.copyOf(behind);

@@ -33,8 +33,9 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
     record GiveUpVolume(VolumeId volume, long expectedEpoch) implements VolumeCommand<Reply.Done> {}
 
     /**
-     * Notes that members miss chunks, before a write that they missed is acknowledged. A write under another epoch than the volume's
-     * is not noted and must not be acknowledged: who took part in it may not be a member any more.
+     * Notes that members miss chunks, before a write that they missed is acknowledged. A write under another epoch than
+     * the volume's is not noted and must not be acknowledged, because the disks that took part in it may no longer be
+     * members.
      */
     record MarkBehind(List<MissedWrite> missed) implements VolumeCommand<BehindReply> {
         @Override
@@ -48,7 +49,7 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
     }
 
     /**
-     * Says that a member has compared itself with the others: it is current from now on. STALE_EPOCH when the volume has changed,
+     * Marks a member as current after it has compared itself with the others. STALE_EPOCH when the volume has changed,
      * a write was missed or a source was set back meanwhile, which asks for another comparison.
      *
      * @param marks the result of {@link ClusterQuery.GetMemberMarks} before the comparison began

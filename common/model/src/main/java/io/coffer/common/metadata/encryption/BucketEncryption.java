@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param bucketKey the bucket-key flag that new objects inherit
  */
 public record BucketEncryption(Encryption.@Nullable Method method, String key, boolean bucketKey, Blocked blocked) {
-    /** Which writers are refused. */
+    /** The kinds of encryption that the bucket refuses for new objects. */
     public enum Blocked {
         NOTHING_SAID,
         NOTHING_BLOCKED,

@@ -7,13 +7,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a version's bytes are encrypted, as its readers are told. The data keys are in the seals of its runs. Bytes may
- * be shared only between versions, and parts of uploads, of equal encryption.
+ * The encryption of a version's bytes, as it is reported to clients. The data keys are in the seals of its runs. Bytes
+ * may be shared only between versions, and parts of uploads, of equal encryption.
  *
  * @param key the ARN of a managed key; else empty
  * @param context the encryption context of a managed key: JSON with its names in ascending order, or empty
  * @param bucketKey the bucket-key flag, from the writer or the bucket
- * @param keyCheck tells whether a customer's key is the one; else empty
+ * @param keyCheck a value that verifies a customer's key; empty for the other methods
  */
 public record Encryption(Method method, String key, String context, boolean bucketKey, ByteBuffer keyCheck) {
     /** SSE-S3. */
@@ -23,13 +23,13 @@ public record Encryption(Method method, String key, String context, boolean buck
         keyCheck = keyCheck.asReadOnlyBuffer();
     }
 
-    /** Whose key it is. */
+    /** The kinds of key that encrypt a version. */
     public enum Method {
-        /** The store's own: SSE-S3. */
+        /** The store's own key (SSE-S3). */
         STORE_KEY,
-        /** One of the key store's that was named: SSE-KMS. */
+        /** A named key of the key store (SSE-KMS). */
         MANAGED_KEY,
-        /** The customer's, which comes with each request: SSE-C. */
+        /** The customer's key, which comes with each request (SSE-C). */
         CUSTOMER_KEY;
 
         public static ValueMessages.EncryptionMethod toMessage(@Nullable Method method) {
@@ -58,14 +58,17 @@ public record Encryption(Method method, String key, String context, boolean buck
     }
 
     /**
-     * Whether bytes of a version encrypted in one way are readable as those of one that is encrypted in the other: what is copied without
-     * being read, composed or appended needs it. Null is no encryption.
+     * Whether a version with one encryption can use the stored bytes of a version with the other. Compositions, appends
+     * and copies that do not read the bytes require this. Null stands for no encryption.
      */
     public static boolean mayShare(@Nullable Encryption one, @Nullable Encryption other) {
         return one == null || other == null ? one == null && other == null : one.isReadableAs(other);
     }
 
-    /** Whether one version can have the bytes of both from cluster version 9 on. A version without encryption may have runs of SSE-S3. */
+    /**
+     * Whether one version can contain bytes of both encryptions, from cluster version 9 on. A version without
+     * encryption may have runs of SSE-S3.
+     */
     public static boolean mayJoin(@Nullable Encryption one, @Nullable Encryption other) {
         return mayShare(Objects.requireNonNullElse(one, STORE_KEY), Objects.requireNonNullElse(other, STORE_KEY));
     }

@@ -4,18 +4,18 @@ import io.coffer.common.id.GroupId;
 import java.nio.ByteBuffer;
 
 /**
- * A pass over the rows of one group, of a {@link KeyRewrap}.
+ * The progress of a {@link KeyRewrap} in its pass over the rows of one group.
  *
  * @param pass from 1; 0 before the first
  * @param moved the count in {@link SealsReply} when the pass began
- * @param table where it is
- * @param after row to go on after; empty for the table's first
- * @param scanned rows, in this pass
- * @param rows about how many there are
+ * @param table the table that is being scanned
+ * @param after the row after which the scan continues; empty at the beginning of the table
+ * @param scanned the rows that this pass has examined
+ * @param rows the estimated number of all rows
  * @param found seals of earlier versions, in this pass
  * @param left the found seals that were not replaced
- * @param fruitless passes before, one after the other, that found some and replaced none
- * @param clean whether a whole pass has found none: there is none, and none comes
+ * @param fruitless the number of consecutive earlier passes that found such seals but replaced none
+ * @param clean whether a whole pass has found no such seal, so that none is left and none can be added
  */
 public record GroupRewrap(
         GroupId group,
@@ -74,7 +74,7 @@ public record GroupRewrap(
         return new GroupRewrap(group, pass, moved, table, BEGINNING, scanned, rows, found, left, fruitless, true);
     }
 
-    /** A finished group with other figures. */
+    /** This group marked as finished, with the given row counts. */
     GroupRewrap cleanedWith(long allScanned, long allRows) {
         return new GroupRewrap(group, pass, 0, table, BEGINNING, allScanned, allRows, 0, 0, 0, true);
     }

@@ -7,14 +7,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far it is that the data keys which earlier versions of a key have wrapped are wrapped anew.
+ * The progress of rewrapping the data keys that earlier versions of a master key have wrapped.
  *
  * @param below the first version whose data keys stay as they are
- * @param reason why it stopped, or doesn't get on now; else empty
- * @param changedMillis when something was last noted
- * @param renewed seals, in all
+ * @param reason the reason why it has stopped or makes no progress; otherwise empty
+ * @param changedMillis the time of the last update
+ * @param renewed the total number of rewrapped seals
  * @param groups the progress in each metadata group, in ascending order
- * @param driver the process that does it; null as long as none has begun
+ * @param driver the process that runs the rewrap; null until one has begun
  * @param beats the driver's heartbeat counter; the driver is alive as long as it rises
  */
 public record KeyRewrap(
@@ -36,11 +36,11 @@ public record KeyRewrap(
         return new KeyRewrap(key, below, State.RUNNING, "", nowMillis, nowMillis, 0, List.of(), null, 0);
     }
 
-    /** Whether somebody does it. */
+    /** Whether the rewrap is running. */
     public enum State {
         RUNNING,
         DONE,
-        /** It can't go on until a person has done something. */
+        /** The rewrap cannot continue until an operator acts. */
         STOPPED;
 
         KeyMessages.RewrapState toMessage() {

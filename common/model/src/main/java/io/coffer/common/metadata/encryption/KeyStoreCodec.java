@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The documents that keep the keys of the key store, and who may use them. */
+/** Encodes and decodes the documents that store the keys of the key store and their permitted users. */
 public final class KeyStoreCodec {
     private KeyStoreCodec() {}
 
-    /** The key store as the document that it is kept as. */
+    /** Encodes the keys as the stored document. */
     public static ByteBuffer encode(List<MasterKey> keys) {
         KeyMessages.KeyStore.Builder m = KeyMessages.KeyStore.newBuilder();
         keys.forEach(key -> m.addKeys(key.toMessage()));

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * The accounts that may use a key of the key store.
  *
- * @param accounts beside the key's own, where accounts are named; else none
+ * @param accounts the accounts that may use the key in addition to its owner; empty unless the scope is {@code NAMED}
  */
 public record KeyUsers(Scope scope, Set<AccountId> accounts) {
     /** The default for keys that older releases made without recording their users. */
@@ -19,7 +19,7 @@ public record KeyUsers(Scope scope, Set<AccountId> accounts) {
 
     /** The kinds of users, the widest first. */
     public enum Scope {
-        /** Requests that nobody signed, too. */
+        /** All senders, including anonymous ones. */
         ANYBODY,
         EVERY_ACCOUNT,
         NAMED

@@ -10,12 +10,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key of the key store: it wraps the keys of data. Rotating it adds a version; earlier ones go on to open what they have wrapped.
+ * A key of the key store, which wraps data keys. Rotating it adds a version, and earlier versions still unwrap the data
+ * keys that they have wrapped.
  *
- * @param account whose it is
+ * @param account the owner of the key
  * @param alias with {@code alias/} before it; empty for none
  * @param versions by ascending number, at least one; the last one wraps
- * @param neededFrom no data is wrapped with earlier versions; 1 where nobody has looked
+ * @param neededFrom the oldest version that may still wrap a data key; 1 if that was never checked
  * @param users the accounts that may use the key
  * @param renewed the effect of the last renewal of all secrets
  */
@@ -65,10 +66,10 @@ public record MasterKey(
     }
 
     /**
-     * The trace of a renewal.
+     * The record of the last renewal of a key.
      *
      * @param from the first version that it has made; an intruder may know the earlier ones
-     * @param mark tells one renewal from another
+     * @param mark distinguishes one renewal from another
      */
     public record Renewed(int from, int mark) {
         public static final Renewed NEVER = new Renewed(0, 0);
@@ -100,7 +101,7 @@ public record MasterKey(
         return versions.getLast();
     }
 
-    /** Its name at Amazon: what its users are told of it. */
+    /** The key's ARN, by which clients know it. */
     public String arn() {
         return arnPrefix() + "key/" + id;
     }
@@ -120,7 +121,7 @@ public record MasterKey(
                 id, account, region, description, alias, enabled, createdMillis, now, neededFrom, users, renewed);
     }
 
-    /** Never lower than it was: nothing brings data of earlier versions back. */
+    /** Raises {@code neededFrom}. It never falls, because no data wrapped by earlier versions can reappear. */
     public MasterKey withNeededFrom(int version) {
         return new MasterKey(
                 id,
@@ -141,7 +142,7 @@ public record MasterKey(
                 id, account, region, description, alias, enabled, createdMillis, versions, neededFrom, now, renewed);
     }
 
-    /** Whether an account may use it; null for whoever hasn't signed. */
+    /** Whether an account may use the key. Null stands for an anonymous sender. */
     public boolean serves(@Nullable AccountId who) {
         return switch (users.scope()) {
             case ANYBODY -> true;

@@ -6,7 +6,7 @@ import io.coffer.proto.metadata.KeyMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The document of keys whose data keys are wrapped anew. */
+/** Encodes and decodes the document that lists the master keys whose data keys are being rewrapped. */
 public final class RewrapCodec {
     private RewrapCodec() {}
 

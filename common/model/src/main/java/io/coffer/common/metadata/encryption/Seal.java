@@ -70,7 +70,7 @@ public record Seal(ByteBuffer bytes) {
         return wrapper() != null && bytes.get(bytes.position() + 1) == EXPOSED;
     }
 
-    /** Whether a version of the key before this one has wrapped it. */
+    /** Whether the data key was wrapped by a version of this key before the given one. */
     public boolean isBefore(UUID key, int version) {
         Wrapper wrapper = wrapper();
         return wrapper != null && wrapper.key().equals(key) && wrapper.version() < version;
@@ -83,7 +83,7 @@ public record Seal(ByteBuffer bytes) {
         return Messages.wrap(bytes);
     }
 
-    /** Owns its bytes: seals stay in memory longer than what they came in. */
+    /** Copies the bytes, because a seal stays in memory longer than the message that carried it. */
     public static Seal fromMessage(ByteString bytes) {
         return bytes.isEmpty() ? Seal.NONE : new Seal(ByteBuffer.wrap(bytes.toByteArray()));
     }

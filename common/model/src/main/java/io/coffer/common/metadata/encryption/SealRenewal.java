@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Other seals for one row's runs: of the same data keys, wrapped anew.
+ * Replacement seals for the runs of one row. They hold the same data keys, rewrapped.
  *
  * @param row its key, as {@link SealedRow} names it
  * @param seals at least one
@@ -16,9 +16,9 @@ public record SealRenewal(SealTable table, ByteBuffer row, List<Pair> seals) {
     }
 
     /**
-     * A seal and what takes its place.
+     * A seal and its replacement.
      *
-     * @param before all of its bytes must be what is there
+     * @param before the seal to replace, which must equal the stored one byte for byte
      */
     public record Pair(Seal before, Seal after) {}
 }

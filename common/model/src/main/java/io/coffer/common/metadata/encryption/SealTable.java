@@ -2,7 +2,10 @@ package io.coffer.common.metadata.encryption;
 
 import io.coffer.proto.metadata.ValueMessages;
 
-/** Tables of a bucket group that hold seals; and that of uploads in progress, which know how their parts are sealed. */
+/**
+ * The tables of a bucket group that hold seals, and the table of uploads in progress, which records how their parts are
+ * encrypted.
+ */
 public enum SealTable {
     OBJECTS,
     VERSIONS,

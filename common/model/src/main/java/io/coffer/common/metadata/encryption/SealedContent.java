@@ -4,10 +4,11 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that one version, upload or piece consists of, and with what encryption context they were sealed: the rows don't say it.
+ * The rows that make up one version, upload or piece, together with their encryption context, which the rows themselves
+ * do not store.
  *
  * @param prefix the prefix of the row keys
- * @param encryption null for that of what the piece is in
+ * @param encryption null for rows within a piece, which have the encryption of the version that contains the piece
  */
 public record SealedContent(
         SealTable table, ByteBuffer prefix, @Nullable Encryption encryption) {

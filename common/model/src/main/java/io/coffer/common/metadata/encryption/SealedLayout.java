@@ -5,7 +5,7 @@ package io.coffer.common.metadata.encryption;
  * offsets are the same with and without encryption.
  */
 public final class SealedLayout {
-    /** Bytes that are opened together, or not at all. */
+    /** The size of a block, which is decrypted and authenticated as a whole. */
     public static final int BLOCK_BYTES = 64 << 10;
 
     /** A block's tag, in bytes. */
@@ -13,7 +13,7 @@ public final class SealedLayout {
 
     private SealedLayout() {}
 
-    /** Bytes that a run of {@code length} takes. */
+    /** The stored length of a run of {@code length} bytes, including its tags. */
     public static long sealedLength(long length) {
         return length + tagBytes(length);
     }

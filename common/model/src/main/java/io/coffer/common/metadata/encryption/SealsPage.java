@@ -8,10 +8,10 @@ import java.util.List;
  * A page of rows that have outdated seals.
  *
  * @param contents the contents of those scanned rows whose encryption has a context
- * @param scanned rows looked at
- * @param last where to go on after; empty when that was all
+ * @param scanned the number of examined rows
+ * @param last the row after which the next page begins; empty on the last page
  * @param moved as in {@link SealsReply}
- * @param estimate about how many rows the tables have that hold seals
+ * @param estimate the estimated number of rows in the tables that hold seals
  */
 public record SealsPage(
         List<SealedRow> rows, List<SealedContent> contents, int scanned, ByteBuffer last, long moved, long estimate)

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public record BrandedHosts(Map<String, String> tenants) {
     public static final BrandedHosts NONE = new BrandedHosts(Map.of());
 
-    /** With the longest names, these still fit into a named value. */
+    /** The most host names. This many still fit into a named value, even if all have the maximum length. */
     public static final int MAX_HOSTS = 800;
 
     public BrandedHosts {

@@ -37,10 +37,13 @@ public sealed interface IdentityCommand extends SystemGroupCommand<Reply.Done> {
         }
     }
 
-    /** ENTITY_EXISTS if it is to be made and is there, NO_SUCH_ENTITY if it is to be changed and is not. */
+    /**
+     * Creates or changes a tenant. It is refused with ENTITY_EXISTS if a tenant to create exists, and with
+     * NO_SUCH_ENTITY if a tenant to change does not.
+     */
     record PutTenant(Tenant tenant, boolean create) implements IdentityCommand {}
 
-    /** ENTITY_IN_USE while it has accounts. */
+    /** Deletes a tenant. It is refused with ENTITY_IN_USE while the tenant has accounts. */
     record DeleteTenant(String name) implements IdentityCommand {}
 
     /** Moves an account into a tenant, or with an empty name out of any. */

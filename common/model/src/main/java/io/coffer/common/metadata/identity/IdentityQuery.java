@@ -18,10 +18,13 @@ public sealed interface IdentityQuery<R extends Reply> extends SystemGroupQuery<
     /** The pseudo-entity under which users with an operator's role are listed and counted, as if they linked to it. */
     String OPERATORS = "operators";
 
-    /** The same for the users that have ever begun to set up a second factor. They are only listed, by name, and an empty page need not be the last. */
+    /**
+     * The pseudo-entity for the users that have ever begun to set up a second factor. They can be listed by name but
+     * not counted, and an empty page need not be the last.
+     */
     String DEVICE_HOLDERS = "device-holders";
 
-    /** Those of these entities that exist, in the order of their ids here, as far as one reply holds them. */
+    /** Returns the entities with these ids that exist, in the order of the ids, as many as fit into one reply. */
     record GetEntities(List<String> ids) implements IdentityQuery<EntitiesReply> {
         public GetEntities {
             ids = List.copyOf(ids);

@@ -11,7 +11,8 @@ import io.coffer.proto.metadata.IdentityMessages;
  * @param entity the id of a user or an identity provider of the account; empty for the account's root
  * @param epoch the user's {@link User#sessionEpoch}
  * @param accessKey the permanent key that asked for the session; empty after a login
- * @param secretMark tells that key's secret from its others; after a login, the {@link SshKey#mark} of the SSH key or 0
+ * @param secretMark distinguishes that key's secret from its earlier and later ones; after a login, the
+ *     {@link SshKey#mark} of the SSH key or 0
  */
 public record Lineage(AccountId account, String entity, long epoch, String accessKey, long secretMark) {
     /** The lineage of a user's login. */

@@ -8,18 +8,18 @@ import io.coffer.proto.metadata.IdentityMessages;
  */
 public enum OperatorRole {
     NONE,
-    /** Looks after the accounts of the tenant that its own account belongs to. */
+    /** Administers the accounts of the tenant that the user's own account belongs to. */
     TENANT_ADMIN,
     /** Sees the state of the cluster. */
     READ_ONLY,
-    /** Also looks after nodes and disks. */
+    /** Also manages nodes and disks. */
     OPERATIONS,
-    /** Does all that the root account does there. */
+    /** Has all the rights of the root account in the admin interface. */
     FULL;
 
     private static final String IN_MESSAGES = "OPERATOR_";
 
-    /** Whether it is about the whole cluster. */
+    /** Whether the role applies to the whole cluster. */
     public boolean isOfCluster() {
         return this != NONE && this != TENANT_ADMIN;
     }

@@ -5,11 +5,11 @@ import io.coffer.proto.metadata.IdentityMessages;
 import java.nio.ByteBuffer;
 
 /**
- * The hash of a user's password, and how it was tried.
+ * The hash of a user's password, and the record of attempts to log in with it.
  *
  * @param hash sealed from cluster version 9 on
  * @param lastUsedMillis the time of the last login; 0 if there was none
- * @param tries since the last login
+ * @param tries the number of attempts since the last login
  */
 public record Password(
         String hash, long createdMillis, boolean resetRequired, long lastUsedMillis, int tries, long lastTryMillis) {

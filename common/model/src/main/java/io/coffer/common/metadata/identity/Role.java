@@ -3,9 +3,9 @@ package io.coffer.common.metadata.identity;
 import io.coffer.proto.metadata.IdentityMessages;
 
 /**
- * Rights that those whom its trust policy names can take for a time.
+ * A set of permissions that the principals in its trust policy can assume temporarily.
  *
- * @param sessionEpoch a session holds only while this is what it was when the session began
+ * @param sessionEpoch a session is valid only while this has the value that it had when the session began
  */
 public record Role(
         EntityInfo info, Permissions permissions, String trustPolicy, int maxSessionSeconds, long sessionEpoch)

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A temporary key. All of it travels, sealed, in its token, so that sessions take no room in the cluster.
+ * A temporary key. Its whole state is encrypted into its token, so that the cluster stores nothing for a session.
  *
  * @param role the id of the role that was assumed; empty if the session acts as whoever its lineage names
  * @param login whether a person has logged in, as opposed to a key that asked for it
@@ -49,7 +49,7 @@ public record Session(
             context = Map.copyOf(context);
         }
 
-        /** The same with further values of condition keys. */
+        /** Returns these terms with further values of condition keys. */
         public Terms with(Map<String, List<String>> facts) {
             Map<String, List<String>> all = new TreeMap<>(context);
             all.putAll(facts);

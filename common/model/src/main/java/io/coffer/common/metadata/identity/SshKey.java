@@ -13,7 +13,10 @@ public record SshKey(String id, String key, String comment, boolean enabled, lon
         return new SshKey(id, key, comment, now, createdMillis);
     }
 
-    /** Tells the key from the user's others, and from the same key when it is added again. It is never 0. */
+    /**
+     * A number that distinguishes the key from the user's other keys, and from the same key when it is added again. It
+     * is never 0.
+     */
     long mark() {
         return (long) id.hashCode() << Integer.SIZE | Integer.toUnsignedLong((int) createdMillis) | 1;
     }

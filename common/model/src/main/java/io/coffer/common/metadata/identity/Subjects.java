@@ -5,7 +5,10 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.ValueNames;
 import java.util.Optional;
 
-/** How the log of identity changes names what was changed. Gateways forget what they know of such a subject. */
+/**
+ * The names by which the log of identity changes refers to changed items. Gateways drop their cached entries for each
+ * subject in the log.
+ */
 public final class Subjects {
     public static final char KEY = 'k';
     public static final char ENTITY = 'e';

@@ -2,7 +2,7 @@ package io.coffer.common.metadata.identity;
 
 import io.coffer.proto.metadata.IdentityMessages;
 
-/** A part of the cluster that its own administrators look after. All keys of its accounts are refused while it is disabled. */
+/** A part of the cluster that has its own administrators. All keys of its accounts are refused while it is disabled. */
 public record Tenant(String name, String description, boolean enabled, long createdMillis) {
 
     public Tenant withEnabled(boolean now) {

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A person or a program that has keys of its own.
  *
- * @param groups ids
+ * @param groups the ids of the user's groups
  * @param origin the user's identity in a directory or at an identity provider; empty for a local user
- * @param sessionEpoch a session holds only while this is what it was when the session began
+ * @param sessionEpoch a session is valid only while this has the value that it had when the session began
  */
 public record User(
         EntityInfo info,

@@ -5,7 +5,7 @@ import io.coffer.proto.metadata.CommandMessages;
 /**
  * One source object of a compose.
  *
- * @param etag that it must have, without quotes; empty for any
+ * @param etag the ETag that the source must have, without quotes; empty for any
  */
 public record ComposeSource(String key, VersionSelector version, String etag) {
     public CommandMessages.ComposeSource toMessage() {

@@ -11,7 +11,8 @@ public sealed interface DataRun {
     long length();
 
     /**
-     * Bytes kept in metadata. Encrypted ones are there whole, with their tags, because nothing less can be opened.
+     * Bytes that are stored in the metadata. Encrypted bytes are included in full with their tags, because a part of
+     * them cannot be decrypted.
      *
      * @param bytes the stored bytes. The run is {@code size} of them from {@code offset}, which is all of them unless
      *     they are encrypted

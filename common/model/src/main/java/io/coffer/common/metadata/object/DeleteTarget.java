@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param condition only {@code ifMatch} counts
  * @param ifMatchSize -1 for no condition on the size
  * @param ifMatchModifiedSeconds since 1970; -1 for no condition
- * @param bypassGovernance whether the caller may get round retentions of that mode, and asks to
- * @param ifLatest which must be the key's newest version; null for no condition
- * @param unlessLatest which must not be it; null for no condition
+ * @param bypassGovernance whether the caller asks to bypass retentions in governance mode, and is permitted to
+ * @param ifLatest the version that must be the key's newest; null for no condition
+ * @param unlessLatest the version that must not be the key's newest; null for no condition
  * @param mfa whether the caller has shown the one-time code that MFA delete asks for
  */
 public record DeleteTarget(
@@ -25,7 +25,7 @@ public record DeleteTarget(
         @Nullable VersionId ifLatest,
         @Nullable VersionId unlessLatest,
         boolean mfa) {
-    /** Whatever the newest version is. */
+    /** A target without a condition on the key's newest version. */
     public DeleteTarget(
             String key,
             @Nullable VersionSelector version,
@@ -36,7 +36,7 @@ public record DeleteTarget(
         this(key, version, condition, ifMatchSize, ifMatchModifiedSeconds, bypassGovernance, null, null, false);
     }
 
-    /** The newest version, as a delete that names none, if it is still this one. */
+    /** Targets the key without naming a version, provided that the given version is still the newest. */
     public static DeleteTarget newest(String key, VersionId version) {
         return new DeleteTarget(key, null, WriteCondition.NONE, -1, -1, false, version, null, false);
     }
@@ -77,7 +77,10 @@ public record DeleteTarget(
                 true);
     }
 
-    /** Only lifecycle rules delete under a condition on the newest version, and they always do. */
+    /**
+     * Whether a lifecycle rule has ordered the deletion. Lifecycle rules always set a condition on the newest version,
+     * and no other caller does.
+     */
     public boolean isOfLifecycle() {
         return ifLatest != null || unlessLatest != null;
     }

@@ -27,7 +27,7 @@ public record EventHold(@Nullable HoldDuration duration, long stamp) {
         return TimeUnit.MICROSECONDS.toMillis(stamp);
     }
 
-    /** As headers, documents and policies spell it. */
+    /** The status as it is spelled in headers, documents and policies. */
     public String status() {
         return isOn() ? "ON" : "OFF";
     }

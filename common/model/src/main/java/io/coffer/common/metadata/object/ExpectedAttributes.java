@@ -3,7 +3,9 @@ package io.coffer.common.metadata.object;
 import io.coffer.proto.metadata.CommandMessages;
 import java.util.Map;
 
-/** The tags and the lock of a version as a client has read them, so that its change replaces no other. */
+/**
+ * The tags and the lock of a version as a client has read them, so that its change does not overwrite a concurrent one.
+ */
 public record ExpectedAttributes(Map<String, String> tags, VersionLock lock) {
     public static ExpectedAttributes of(ObjectAttributes attributes) {
         return new ExpectedAttributes(attributes.tags(), attributes.lock());

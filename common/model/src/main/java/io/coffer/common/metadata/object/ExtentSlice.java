@@ -51,7 +51,7 @@ public record ExtentSlice(
         this(extent, volume, owner, extentLength, offset, length, seal, null, 0, null);
     }
 
-    /** Bytes that aren't encrypted. */
+    /** Creates a slice of an unencrypted extent. */
     public ExtentSlice(ExtentId extent, VolumeId volume, GroupId owner, long extentLength, long offset, long length) {
         this(extent, volume, owner, extentLength, offset, length, Seal.NONE);
     }

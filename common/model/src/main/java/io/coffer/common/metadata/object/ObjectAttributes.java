@@ -39,7 +39,10 @@ public record ObjectAttributes(
     /** The user metadata in which rclone and Swift's clients keep the time of a file, as seconds since 1970 with an optional fraction. */
     public static final String FILE_TIME = "mtime";
 
-    /** The user metadata in which clients keep the time and the MD5 of a file. Replicated rules depend on this set. */
+    /**
+     * The user metadata in which clients keep the time and the MD5 of a file. The rules of the Raft state machine use
+     * this set, so all replicas must agree on it.
+     */
     private static final Set<String> ABOUT_BYTES = Set.of(FILE_TIME, "md5chksum", "s3cmd-attrs");
 
     public ObjectAttributes {

@@ -26,7 +26,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
      * @param versioning the bucket's versioning as the gateway read it; a partition that has its own settings uses
      *     those
      * @param dateMillis the date of the version that a rollback copies; 0 for the present
-     * @param versionId an id in the form of another store's that the client has been told already; empty for none. It needs version 9 of the cluster
+     * @param versionId an id in another store's format that was already sent to the client; empty for none. It needs
+     *     version 9 of the cluster
      */
     record PutObject(
             PartitionRef partition,
@@ -458,7 +459,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
     }
 
     /**
-     * Closes a partition, whatever is in it, and deletes versions and delete markers that nothing locks. Repeating it goes on.
+     * Closes a partition, whatever is in it, and deletes versions and delete markers that nothing locks. Each command
+     * does one batch, and the next one continues from there.
      *
      * @param after {@code last} of the previous reply; empty to begin
      * @param maxVersions the most versions to examine

@@ -88,7 +88,7 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
      * @param delimiter empty for none
      * @param after exclusive start: a key, or a common prefix, all of whose keys are skipped; empty for the beginning
      * @param limit at most {@link #MAX_PAGE}; objects and prefixes together
-     * @param attributes whether all of them are wanted, not the storage class alone
+     * @param attributes whether to return all attributes, and not only the storage class
      * @param resume the position from the previous, unfinished reply; {@link #BEGIN} to begin; null if only whole pages
      *     are wanted, however many deleted rows they take
      */
@@ -131,7 +131,7 @@ public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R>
      * A page of versions and delete markers: by key, then newest first.
      *
      * @param afterVersion with {@code after}: continue behind this version of that key; null to continue behind the key
-     * @param attributes whether all of them are wanted, not the storage class alone
+     * @param attributes whether to return all attributes, and not only the storage class
      * @param resume as in {@link ListObjects}
      */
     record ListVersions(

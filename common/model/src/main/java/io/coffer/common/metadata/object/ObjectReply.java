@@ -12,7 +12,7 @@ import java.util.List;
  * @param length bytes the selection resolves to after cutting at the object's end; the runs may cover less of it (see
  *     {@link ObjectQuery#MAX_WINDOW}), in which case ReadRuns goes on
  * @param runs in order; empty for an empty selection and for a delete marker
- * @param part the number with which the part that was asked for was uploaded; 0 where no part was
+ * @param part the number under which the requested part was uploaded; 0 if no part was requested
  */
 public record ObjectReply(ObjectVersion version, long offset, long length, List<DataRun> runs, int part)
         implements Reply {

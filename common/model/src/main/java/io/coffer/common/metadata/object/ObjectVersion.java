@@ -44,7 +44,10 @@ public record ObjectVersion(
         return provenance.restoration() == null ? modifiedMillis : sequenceMillis();
     }
 
-    /** The time of its writing or restoration by the clock of its group, which never goes back. It compares with the births of ids. */
+    /**
+     * The time at which the version was written or restored, by the clock of its group, which never goes back. It can
+     * be compared with the creation times in ids.
+     */
     public long sequenceMillis() {
         Restoration restoration = provenance.restoration();
         if (restoration != null) {

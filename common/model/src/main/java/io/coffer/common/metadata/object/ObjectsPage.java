@@ -12,8 +12,8 @@ import java.util.List;
  *
  * @param entries objects and common prefixes in one ascending order
  * @param last the last key or prefix returned, to continue after; empty when nothing was
- * @param resume where to go on, if the listing stopped because it had stepped over many deleted rows: more may follow, and the
- *     same query with this says what. Empty when the page is whole
+ * @param resume the position at which to continue if the listing stopped early because it had skipped many deleted
+ *     rows. The same query with this position returns any further entries. Empty if the page is complete
  */
 public record ObjectsPage(List<Entry<ObjectVersion>> entries, boolean truncated, String last, ByteBuffer resume)
         implements Reply {

@@ -33,7 +33,7 @@ public record Provenance(
         long alteredMicros) {
     public static final Provenance NONE = of(Source.CLIENT, "");
 
-    /** The maker of a version. The constants have the names of those in the message. */
+    /** The creator of a version. The constants have the same names as in the protobuf message. */
     public enum Source {
         CLIENT,
         /** A lifecycle rule, for a delete marker. */
@@ -135,7 +135,7 @@ public record Provenance(
                 .orElse(null);
     }
 
-    /** The receipt replaces that of its destination. */
+    /** Adds a receipt, which replaces any earlier one for its destination. */
     public Provenance with(Receipt receipt) {
         List<Receipt> all = Stream.concat(
                         receipts.stream().filter(one -> one.destination() != receipt.destination()), Stream.of(receipt))
@@ -172,7 +172,10 @@ public record Provenance(
                 source, arrivedMillis, foreignId, absent, revision, stamps, receipts, now, datedMillis, alteredMicros);
     }
 
-    /** As a changed version of this cluster's own, which all destinations are owed. */
+    /**
+     * The provenance of a changed version that was created in this cluster, so that it must be sent to all
+     * destinations.
+     */
     public Provenance asOwn() {
         return new Provenance(
                 Source.CLIENT,
@@ -214,7 +217,10 @@ public record Provenance(
                 alteredMicros);
     }
 
-    /** For a version of this cluster whose sequence differs from its arrival. A row stores that only if the sequence follows a replica that is ahead. */
+    /**
+     * Sets the arrival time of a version of this cluster whose sequence differs from that time. A row stores it only if
+     * the sequence follows a replica whose time is ahead.
+     */
     public Provenance withArrival(long millis) {
         return new Provenance(
                 source, millis, foreignId, absent, revision, stamps, receipts, restoration, datedMillis, alteredMicros);
@@ -234,7 +240,7 @@ public record Provenance(
                 alteredMicros);
     }
 
-    /** After a change by a client. */
+    /** The provenance after a client has changed the version. */
     public Provenance revised() {
         return new Provenance(
                 source,
@@ -249,7 +255,10 @@ public record Provenance(
                 alteredMicros);
     }
 
-    /** As a new version of this cluster, without the other cluster's records of it. */
+    /**
+     * The provenance of a version that has just arrived in this cluster, without the other cluster's revision and
+     * receipts.
+     */
     public Provenance arrivedAt(long millis) {
         return new Provenance(
                 source, millis, foreignId, absent, 0, stamps, List.of(), restoration, datedMillis, alteredMicros);

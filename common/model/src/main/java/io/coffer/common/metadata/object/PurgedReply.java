@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 /**
  * The result of one step of a purge.
  *
- * @param versions deleted, delete markers included
- * @param kept locked ones
- * @param last where to go on after; empty when the partition is done
+ * @param versions the number of deleted versions, including delete markers
+ * @param kept the number of locked versions that were kept
+ * @param last the position after which the next step begins; empty when the partition is done
  */
 public record PurgedReply(long versions, long bytes, long kept, ByteBuffer last) implements Reply {
     public PurgedReply {

@@ -9,8 +9,8 @@ import io.coffer.proto.metadata.QueryMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the state of a bucket group at one moment, however long that takes. One member holds the snapshot, and loses it when it restarts or
- * hears nothing of it for some minutes.
+ * Lists the state of a bucket group at one moment, however long that takes. One member holds the snapshot, and loses it
+ * when it restarts or when the snapshot is not used for some minutes.
  */
 public sealed interface SnapshotQuery<R extends Reply> extends BucketGroupQuery<R> {
     Name snapshot();

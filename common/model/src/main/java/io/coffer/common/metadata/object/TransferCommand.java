@@ -30,7 +30,7 @@ public sealed interface TransferCommand<R extends Reply> extends BucketGroupComm
             @Nullable Payload payload,
             boolean uncharged)
             implements TransferCommand<RenamedReply> {
-        /** Whether the second step deletes the source for good, so that the use of quotas does not grow. */
+        /** Whether the second step deletes the source permanently, so that the use of quotas does not grow. */
         public static boolean freesSource(ObjectVersion source, Versioning versioning) {
             return source.nullVersion() && versioning != Versioning.ENABLED;
         }

@@ -13,7 +13,7 @@ public sealed interface VersionChange {
                 || (this instanceof LegalHold legal && legal.hold());
     }
 
-    /** @param tags all of them */
+    /** @param tags the complete new set of tags */
     record Tags(Map<String, String> tags) implements VersionChange {
         public Tags {
             tags = Map.copyOf(tags);
@@ -45,7 +45,7 @@ public sealed interface VersionChange {
 
     record LegalHold(boolean hold) implements VersionChange {}
 
-    /** @param acl all of its grants */
+    /** @param acl the complete new list of grants */
     record Grants(AccessControlList acl) implements VersionChange {}
 
     /**

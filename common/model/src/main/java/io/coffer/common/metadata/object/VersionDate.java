@@ -20,14 +20,14 @@ public record VersionDate(long millis, @Nullable Restoration restoration) {
         return Math.floorDiv(millis, MILLIS_PER_SECOND);
     }
 
-    /** For {@code If-Unmodified-Since}, which must hold for the version's own date. */
+    /** Evaluates {@code If-Unmodified-Since}, which must hold for the version's own date. */
     public boolean isUnmodifiedSince(long since) {
         return restoration == null
                 ? seconds() <= since
                 : since == seconds() || since > TimeUnit.MICROSECONDS.toSeconds(restoration.micros());
     }
 
-    /** For {@code If-Modified-Since}. In doubt the version counts as modified, which only costs a download. */
+    /** Evaluates {@code If-Modified-Since}. In doubt the version counts as modified, which only costs a download. */
     public boolean isModifiedSince(long since) {
         return since == seconds() ? !identifies(since) : !isUnmodifiedSince(since);
     }

@@ -43,7 +43,7 @@ public record VersionLock(
         this(mode, untilMillis, hold, released, null);
     }
 
-    /** With a retention that has no event hold. */
+    /** Returns the lock with a retention that has no event hold. */
     public VersionLock withRetention(@Nullable RetentionMode newMode, long newUntilMillis) {
         return withRetention(newMode, newUntilMillis, null);
     }
@@ -57,12 +57,12 @@ public record VersionLock(
         return new VersionLock(mode, untilMillis, now, false, eventHold);
     }
 
-    /** Without a hold, which is told as switched off from now on. */
+    /** Returns the lock without its legal hold, which is reported as {@code OFF} from now on. */
     public VersionLock withReleasedHold() {
         return new VersionLock(mode, untilMillis, false, true, eventHold);
     }
 
-    /** With what another one says of a hold. */
+    /** Returns the lock with the legal hold of another lock. */
     public VersionLock withHoldOf(VersionLock other) {
         return new VersionLock(mode, untilMillis, other.hold, other.released, eventHold);
     }
@@ -77,7 +77,10 @@ public record VersionLock(
         return holdDuration() != null;
     }
 
-    /** Whether that hold is in compliance mode. No remote tier can match it, because its key can lift a legal hold and any date passes. */
+    /**
+     * Whether an event hold is on in compliance mode. No remote tier can enforce such a hold, because the tier's access
+     * key can lift a legal hold, and any fixed date eventually passes.
+     */
     public boolean isUnderComplianceHold() {
         return mode == RetentionMode.COMPLIANCE && isUnderEventHold();
     }
@@ -88,7 +91,10 @@ public record VersionLock(
         return duration == null ? untilMillis : Math.max(untilMillis, duration.endFrom(nowMillis));
     }
 
-    /** The same lock with the date of a moment as its minimum, as clients and other stores are told of it. */
+    /**
+     * The lock as it is reported to clients and other stores at a moment. Under an event hold, its minimum is the
+     * retain-until date at that moment.
+     */
     public VersionLock at(long nowMillis) {
         return isUnderEventHold() ? withRetention(mode, retainedUntil(nowMillis), eventHold) : this;
     }
@@ -109,7 +115,7 @@ public record VersionLock(
     /**
      * Whether the version mustn't be deleted at a moment.
      *
-     * @param bypassing whether the caller may get round governance, and asks to
+     * @param bypassing whether the caller asks to bypass governance mode, and is permitted to
      */
     public boolean forbidsDeletion(long nowMillis, boolean bypassing) {
         boolean retained = retains(nowMillis) && !(bypassing && mode == RetentionMode.GOVERNANCE);

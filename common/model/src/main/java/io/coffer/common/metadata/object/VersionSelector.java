@@ -8,7 +8,7 @@ public sealed interface VersionSelector {
     VersionSelector LATEST = new Latest();
     VersionSelector NULL = new Null();
 
-    /** The newest, whatever it is. */
+    /** Selects the newest version, even if it is a delete marker. */
     record Latest() implements VersionSelector {}
 
     /** The null version. */

@@ -5,8 +5,9 @@ import io.coffer.proto.metadata.QuotaMessages;
 /**
  * One bucket group's part of a quota.
  *
- * @param used by the group's partitions that count towards the quota
- * @param room by which they may still grow. Deletions add no room; the ledger learns of them through a recall
+ * @param used the amount that the group's partitions use of the quota
+ * @param room the amount by which they may still grow. Deletions add no room; the ledger learns of them through a
+ *     recall
  * @param received the total of all grants that have arrived
  */
 public record Allowance(Quantity used, Quantity room, Quantity received) {

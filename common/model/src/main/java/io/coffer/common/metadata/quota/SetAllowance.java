@@ -2,6 +2,8 @@ package io.coffer.common.metadata.quota;
 
 import io.coffer.common.metadata.BucketGroupCommand;
 
-/** Tells a group its total of grants. A recall then takes all its room away. A late or repeated command never adds room. */
+/**
+ * Sets a group's total of grants. A recall then takes all its room away. A late or repeated command never adds room.
+ */
 public record SetAllowance(long quota, Quantity granted, boolean recall)
         implements BucketGroupCommand<AllowancesReply> {}

@@ -7,12 +7,12 @@ import java.util.Arrays;
 /**
  * The detail of a {@link Refusal#NO_ALLOWANCE}.
  *
- * @param growth that the command would have caused
+ * @param growth the growth that the command would have caused
  * @param wanted the total of grants with which it would have passed. Concurrent writers therefore ask for the same grant
  */
 public record Shortfall(long quota, Quantity growth, Quantity wanted) {
     public RefusedException toRefusal() {
-        // Replies are stored, so a group that counts no entries yet must give the text of earlier releases.
+        // Replies are stored, so a group that counts no entries yet must produce the same text as earlier releases.
         String entries =
                 growth.entries() == 0 && wanted.entries() == 0 ? "" : " " + growth.entries() + " " + wanted.entries();
         return new RefusedException(

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Queries about rate limits. */
 public sealed interface RateQuery extends SystemGroupQuery<RateLimitsReply> {
-    /** The limits of those of these holders that have any. */
+    /** Returns the limits of the given holders, omitting the holders that have none. */
     record FindRateLimits(List<String> holders) implements RateQuery {}
 
     /** A page of the limits that follow a holder. An empty page is the last. */

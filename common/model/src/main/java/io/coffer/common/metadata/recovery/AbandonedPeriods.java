@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record AbandonedPeriods(List<Period> periods, List<PartitionId> cleared) {
     public static final AbandonedPeriods NONE = new AbandonedPeriods(List.of(), List.of());
 
-    /** An older period is forgotten. */
+    /** The most periods that are stored. Older ones are dropped. */
     public static final int MAX_PERIODS = 16;
 
     /**
@@ -41,7 +41,7 @@ public record AbandonedPeriods(List<Period> periods, List<PartitionId> cleared) 
         cleared = List.copyOf(cleared);
     }
 
-    /** The periods of which a partition may have something. */
+    /** The periods of which a partition may still have writes. */
     public List<Period> openIn(PartitionId partition) {
         return cleared.contains(partition) ? List.of() : periods;
     }
@@ -54,7 +54,7 @@ public record AbandonedPeriods(List<Period> periods, List<PartitionId> cleared) 
         return new AbandonedPeriods(all.subList(Math.max(0, all.size() - MAX_PERIODS), all.size()), List.of());
     }
 
-    /** Forgets the periods whose writes a rollback to a moment wants back. */
+    /** Drops the periods whose writes a rollback to this moment would restore. */
     public AbandonedPeriods without(long momentMicros) {
         return new AbandonedPeriods(
                 periods.stream().filter(one -> !one.spans(momentMicros)).toList(), cleared);

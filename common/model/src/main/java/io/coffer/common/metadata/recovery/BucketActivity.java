@@ -25,7 +25,7 @@ public record BucketActivity(
     public static final String FORCED_DELETION = "(forced deletion)";
     public static final String ROLLBACK = "(rollback)";
 
-    /** The alarm learns the usual losses from this time, so the activity is kept at least as long. */
+    /** The minimum time for which the activity is kept, because the alarm derives the usual losses from this period. */
     public static final Duration LEAST_KEPT = Duration.ofDays(35);
 
     public static BucketActivity none(long minute, String actor) {
@@ -42,7 +42,7 @@ public record BucketActivity(
         return TimeUnit.MICROSECONDS.toMinutes(micros);
     }
 
-    /** The sum has neither a minute nor an actor. */
+    /** Adds up activities. The result has neither a minute nor an actor. */
     public static BucketActivity sum(Collection<BucketActivity> parts) {
         return parts.stream().reduce(none(0, ""), BucketActivity::plus);
     }
@@ -55,7 +55,7 @@ public record BucketActivity(
         return plus(new BucketActivity(minute, actor, 0, 0, 1, bytes, micros, micros));
     }
 
-    /** The result has the minute and the actor of this one. */
+    /** Adds another activity. The result has the minute and the actor of this one. */
     public BucketActivity plus(BucketActivity other) {
         boolean isFirst = other.losses == 0 || (losses > 0 && firstLossMicros < other.firstLossMicros);
         return new BucketActivity(

@@ -6,7 +6,7 @@ import io.coffer.common.metadata.bucket.PartitionRef;
 
 /** Reads the history that a recovery window has recorded in a partition, which may be closed. */
 public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R> {
-    /** A reference with the epoch 0 means the partition in any epoch. */
+    /** Returns the extent of a partition's history. A reference with the epoch 0 means the partition in any epoch. */
     record GetHistory(PartitionRef partition) implements HistoryQuery<HistoryReply> {}
 
     /**
@@ -22,7 +22,8 @@ public sealed interface HistoryQuery<R extends Reply> extends BucketGroupQuery<R
             implements HistoryQuery<DifferencesPage> {}
 
     /**
-     * The kept versions that follow one, by key and with the newest first. Only a full page is followed by another.
+     * Lists the kept versions after a given version, by key and with the newest first. Only a full page is followed by
+     * another.
      *
      * @param afterKey empty to begin
      */

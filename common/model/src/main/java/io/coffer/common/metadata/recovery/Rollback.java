@@ -7,7 +7,7 @@ import java.time.Duration;
  * The last rollback of a bucket.
  *
  * @param id the time of its start in microseconds
- * @param step the number of notes so far, which keeps two gateways from counting the same work
+ * @param step the number of progress updates so far, which keeps two gateways from counting the same work
  * @param dueMillis the time of the lock clock at which it fails unless it makes progress
  * @param problem the reason why it waits or has failed; empty for none
  */
@@ -19,13 +19,13 @@ public record Rollback(
         long dueMillis,
         RollbackProgress progress,
         String problem) {
-    /** A rollback keeps the history from expiring, so it may not stand still for longer. */
+    /** The longest time that a rollback may go without progress, because it keeps the history from expiring. */
     public static final Duration PATIENCE = Duration.ofDays(7);
 
     public static final String BUCKET_DELETED =
             "The bucket was deleted during the rollback. Roll it back to the same moment again, because an undeletion would bring back only a part.";
 
-    /** Only a running rollback changes its state. */
+    /** The state of a rollback. Only a running rollback changes its state. */
     public enum State {
         RUNNING,
         DONE,

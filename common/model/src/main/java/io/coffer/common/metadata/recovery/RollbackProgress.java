@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cursor and the results of a rollback.
  *
- * @param key the next key in place, and the last copied one otherwise; empty at the beginning
+ * @param key the next key for a rollback in place, and otherwise the last copied key; empty at the beginning
  * @param below see {@link DifferencesPage#below}
  * @param undoMicros a moment just before its first change in place; 0 until it is ready to write
  * @param changes the number of changes made. Those of a step that was interrupted are not counted

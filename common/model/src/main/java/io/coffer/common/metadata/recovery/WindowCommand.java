@@ -21,10 +21,13 @@ public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
         }
     }
 
-    /** Takes a name beside that of the bucket, which may be deleted. BUCKET_EXISTS, TOO_MANY_BUCKETS, OUTSIDE_WINDOW. */
+    /**
+     * Creates a view with its own name for a bucket, which may be a deleted one. BUCKET_EXISTS, TOO_MANY_BUCKETS,
+     * OUTSIDE_WINDOW.
+     */
     record CreateView(BucketId bucket, String name, long momentMicros, long lifetimeMillis) implements WindowCommand {}
 
-    /** NO_SUCH_BUCKET if the bucket has no view of this name. */
+    /** Deletes a view. It is refused with NO_SUCH_BUCKET if the bucket has no view of this name. */
     record DeleteView(BucketId bucket, String name) implements WindowCommand {}
 
     /** Brings a deleted bucket back with its settings and its history, but without objects. BUCKET_EXISTS if its name is taken. Idempotent. */
@@ -34,8 +37,8 @@ public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
     record AdvanceWindow(BucketId bucket) implements WindowCommand {}
 
     /**
-     * Starts a rollback to a moment of the window or of a view. One in place brings a deleted bucket back. PRECONDITION_FAILED while another one is
-     * running; OUTSIDE_WINDOW, BUCKET_EXISTS.
+     * Starts a rollback to a moment of the window or of a view. A rollback in place also undeletes a deleted bucket.
+     * PRECONDITION_FAILED while another one is running; OUTSIDE_WINDOW, BUCKET_EXISTS.
      */
     record StartRollback(BucketId bucket, RollbackOrder order) implements WindowCommand {}
 
@@ -44,7 +47,7 @@ public sealed interface WindowCommand extends SystemGroupCommand<BucketReply> {
             BucketId bucket, long id, long step, Rollback.State state, RollbackProgress progress, String problem)
             implements WindowCommand {}
 
-    /** STALE_EPOCH unless this rollback is running. */
+    /** Cancels a rollback. It is refused with STALE_EPOCH unless this rollback is running. */
     record CancelRollback(BucketId bucket, long id) implements WindowCommand {}
 
     /** Gives up the history until a moment, and the bucket itself if it was deleted by then. PRECONDITION_FAILED while a view or a rollback needs an earlier moment. */

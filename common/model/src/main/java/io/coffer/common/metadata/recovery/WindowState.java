@@ -88,7 +88,7 @@ public record WindowState(
         return views.stream().anyMatch(view -> view.momentMicros() == micros);
     }
 
-    /** Null unless a rollback is running. */
+    /** The running rollback; null if there is none. */
     public @Nullable Rollback running() {
         return rollback != null && rollback.state() == Rollback.State.RUNNING ? rollback : null;
     }

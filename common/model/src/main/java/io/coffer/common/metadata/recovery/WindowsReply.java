@@ -12,7 +12,7 @@ import java.util.List;
  * @param lockMillis the time of its lock clock at that command
  * @param next the start of the next page; 0 after the last
  * @param unwatchedMillis the time beyond the lock clock that the group believes to have passed
- * @param hasJumped whether a large jump of the clock is on trial
+ * @param hasJumped whether the clock has made a large jump that is not trusted yet
  */
 public record WindowsReply(
         List<BucketWindow> windows,

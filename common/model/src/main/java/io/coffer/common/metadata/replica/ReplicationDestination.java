@@ -25,7 +25,7 @@ public final class ReplicationDestination {
     private final boolean requiresEncryption;
 
     public enum Kind {
-        /** It keeps the ids and dates of versions. */
+        /** Another Coffer cluster, which keeps the ids and dates of versions. */
         COFFER,
         /** Any other S3 store. */
         FOREIGN,
@@ -34,7 +34,7 @@ public final class ReplicationDestination {
     }
 
     /**
-     * Receipts of other generations do not count.
+     * A generation of a destination. Only receipts of the current generation count.
      *
      * @param millis its start
      * @param resynchronised whether it also sends the replicas and the excluded existing versions from before its start
@@ -104,7 +104,10 @@ public final class ReplicationDestination {
         return new ReplicationDestination(bucket, kind, generation, role, rules, author, other, requiresEncryption);
     }
 
-    /** Whether it must also encrypt the objects that only the store's default encrypts. That holds for those that are set up from cluster version 9 on. */
+    /**
+     * Whether the destination must also encrypt the objects that are encrypted only by this store's default. That holds
+     * for destinations that are set up from cluster version 9 on.
+     */
     public boolean requiresEncryption() {
         return requiresEncryption;
     }
@@ -273,7 +276,10 @@ public final class ReplicationDestination {
                 m.getRequiresEncryption());
     }
 
-    /** A number that changes when the bucket needs another scan. The finding of unencrypted copies needs none. */
+    /**
+     * A hash that changes when the bucket needs another scan. It ignores the finding that copies are unencrypted, which
+     * needs no scan.
+     */
     public static int hashOfRules(ByteBuffer definition) {
         ReplicationDestination stored = decode(definition);
         return stored.trial.hasUnencryptedCopies()

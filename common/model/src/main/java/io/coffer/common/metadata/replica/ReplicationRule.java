@@ -28,7 +28,7 @@ public record ReplicationRule(
         Selection selection,
         Replicas replicas,
         long sinceMillis) {
-    /** The kinds of versions and changes that a rule sends beside new objects. */
+    /** The kinds of versions and changes that a rule sends in addition to new objects. */
     public record Selection(
             @Nullable Boolean markers,
             @Nullable Boolean existing,
@@ -64,7 +64,10 @@ public record ReplicationRule(
         return new ReplicationRule(rank, id, enabled, rank, prefixOfRule, filter, selection, replicas, sinceMillis);
     }
 
-    /** Whether the next rules of a destination may leave out something that the present ones send. In doubt, they may. */
+    /**
+     * Whether the next rules of a destination may leave out something that the present ones send. In doubt, the result
+     * is true.
+     */
     public static boolean maySendLess(List<ReplicationRule> next, List<ReplicationRule> present) {
         List<ReplicationRule> after = next.stream()
                 .filter(ReplicationRule::enabled)

@@ -9,7 +9,7 @@ import io.coffer.proto.metadata.ReplicaMessages;
  * @param name its version id. For a null version, a space and a text follow that changes when the object is replaced
  */
 public record SourceEntry(String key, String name) {
-    /** The consumer of the change log by which a bucket adopts. */
+    /** The name of the change-log consumer that runs a bucket's adoption. */
     public static final String CONSUMER = "adoption";
 
     /** The entry from which a version was adopted. */
@@ -17,17 +17,19 @@ public record SourceEntry(String key, String name) {
         return new SourceEntry(adopted.key(), adopted.provenance().foreignId());
     }
 
-    /** The note that the write-back has begun to copy a version. No entry has such a name. */
+    /**
+     * The marker that the write-back has begun to copy a version. Its name cannot collide with that of a real entry.
+     */
     public static SourceEntry writtenVersion(String key, long sequence) {
         return new SourceEntry(key, "written version " + sequence);
     }
 
-    /** The same note for a copy that does not name its origin. */
+    /** The write-back's marker for a copy that does not name its origin, and so is recognised by its size. */
     public static SourceEntry writtenSize(String key, long size) {
         return new SourceEntry(key, "written size " + size);
     }
 
-    /** Empty for a store without versioning. */
+    /** The version id in the adopted store; empty if that store has no versioning. */
     public String versionId() {
         int space = name.indexOf(' ');
         return space < 0 ? name : name.substring(0, space);

@@ -18,7 +18,7 @@ public record EncryptionProgress(
         implements Reply {
     public static final EncryptionProgress NOT_NEEDED = of(State.NOT_NEEDED);
 
-    /** A store has the last of the states that its groups have. */
+    /** The state of the encryption. The state of a store is the last, in this order, among the states of its groups. */
     public enum State {
         /** The store has always encrypted. */
         NOT_NEEDED,

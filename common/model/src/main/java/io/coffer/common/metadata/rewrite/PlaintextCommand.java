@@ -11,7 +11,7 @@ import java.util.List;
 
 /** The commands of the job that encrypts the objects of earlier releases. Runs in extents move by {@link RewriteCommand.ReplaceRuns}. */
 public sealed interface PlaintextCommand<R extends Reply> extends BucketGroupCommand<R> {
-    /** The most runs or rows of one command. Each names a key of up to a kilobyte. */
+    /** The most runs or rows of one command, because each names a key of up to a kilobyte. */
     int MAX_POSITIONS = 256;
 
     /**

@@ -23,7 +23,7 @@ public sealed interface RewriteCommand<R extends Reply> extends BucketGroupComma
      */
     record ReplaceRuns(PartitionRef partition, boolean isNew, List<RunReplacement> replacements)
             implements RewriteCommand<CountReply> {
-        /** Each names a key of up to a kilobyte. */
+        /** The most replacements of one command, because each names a key of up to a kilobyte. */
         public static final int MAX_REPLACEMENTS = 256;
 
         public ReplaceRuns {

@@ -29,7 +29,10 @@ public record Search(
         Order order) {
     public static final String ANY = "*";
 
-    /** The end of the Latin, Greek and Cyrillic letters, whose cases no version of Unicode changes. Stored rows depend on them. */
+    /**
+     * The end of the range of characters whose case is folded: the Latin, Greek and Cyrillic letters. Stored rows
+     * depend on the folding, and no version of Unicode changes the cases of these letters.
+     */
     private static final int END_OF_FOLDED = 0x530;
 
     public Search {
@@ -109,7 +112,10 @@ public record Search(
         return new String(folded);
     }
 
-    /** Whether the metadata of an object are told only to those who send its encryption key, which a search cannot do. */
+    /**
+     * Whether the metadata of an object are shown only to clients that send its encryption key, which a search cannot
+     * do.
+     */
     public static boolean hidesMetadata(ObjectAttributes attributes) {
         Encryption encryption = attributes.encryption();
         return encryption != null && encryption.method() == Encryption.Method.CUSTOMER_KEY;
@@ -128,7 +134,10 @@ public record Search(
                 && matchesName(nameOf(object.key()));
     }
 
-    /** Another spelling must also match in whole letters, because a decomposed Korean syllable can be the beginning of another. */
+    /**
+     * Whether a name matches the pattern in any of its spellings. Another spelling must also match in composed form,
+     * because a decomposed Korean syllable can be the beginning of another syllable.
+     */
     private boolean matchesName(String own) {
         return matches(name, own)
                 || (matches(in(Normalizer.Form.NFC, name), in(Normalizer.Form.NFC, own))

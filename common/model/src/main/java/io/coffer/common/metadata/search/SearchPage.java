@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All results of a search from one position to the next. The work for a page is bounded, so it can be short or empty before the end.
  *
- * @param next the start of the next page; null at the end. It can tell of objects outside the search
+ * @param next the start of the next page; null at the end. It can reveal objects that do not match the search
  * @param indexed whether a complete index was used
  * @param examined the number of objects that were read
  */

@@ -25,7 +25,7 @@ public record Fork(
         String key,
         boolean needsConsent)
         implements Reply {
-    /** The system group rewrites the rows of all these buckets in one command. */
+    /** The most buckets of one fork, because the system group rewrites the rows of all of them in one command. */
     public static final int MAX_BUCKETS = 10_000;
 
     public Fork {

@@ -4,7 +4,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.proto.metadata.QueryMessages;
 
-/** Asks about the split that makes a group. */
+/** Returns the status of the split that creates a child group. */
 public record GetSplitStatus(GroupId child) implements SystemGroupQuery<SplitStatus> {
     @Override
     public void writeTo(QueryMessages.Query.Builder envelope) {

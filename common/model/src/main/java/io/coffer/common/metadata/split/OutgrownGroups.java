@@ -31,7 +31,7 @@ public record OutgrownGroups(List<Entry> entries) {
                 .toList();
     }
 
-    /** It may be written from cluster version 7. */
+    /** The named value that stores the entries. It may be written from cluster version 7 on. */
     public static <X extends Exception> NamedValue<OutgrownGroups, X> in(SystemGroupCalls<X> group) {
         return new NamedValue<>(
                 group, ValueNames.OUTGROWN_GROUPS, NONE, OutgrownGroups::decode, OutgrownGroups::encode);

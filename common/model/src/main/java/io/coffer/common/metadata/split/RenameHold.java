@@ -10,8 +10,9 @@ import java.time.Duration;
  * Keeps renames between partitions from deleting their sources while a backup takes the images of the groups. Otherwise the image of the new key
  * could be older than the rename and that of the old key newer, and the backup would lack the object. Only cluster versions before 9 need it.
  *
- * <p>A rename looks at the hold between its two steps. A hold that begins later finds the new key, and one that has ended has found the old key.
- * No clocks are compared: a rename breaks a hold that is not renewed, and the backup then notices that its images are void.
+ * <p>A rename checks the hold between its two steps. A backup whose hold begins after the check contains the new key,
+ * and one whose hold ended before it contains the old key. No clocks are compared: a rename breaks a hold that is not
+ * renewed, and the backup then notices that its images are void.
  *
  * @param <X> the exception for a failed call
  */

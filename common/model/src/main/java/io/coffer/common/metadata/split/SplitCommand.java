@@ -16,7 +16,10 @@ public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
      */
     record BeginCut(PartitionRef partition, String key) implements SplitCommand {}
 
-    /** Counts about so many rows, but always whole keys. A partition with fewer than two keys has no middle, which ends the cut. */
+    /**
+     * Counts about {@code rows} rows for the cut, but always whole keys. A partition with fewer than two keys has no
+     * middle, which ends the cut.
+     */
     record CountCut(int rows) implements SplitCommand {}
 
     /** Gives up the cut that is being prepared. */
@@ -38,6 +41,6 @@ public sealed interface SplitCommand extends BucketGroupCommand<SplitState> {
     /** Ends the pause. If the system group has finished the split, the group gives up the partitions of the child. */
     record EndFork(GroupId child, boolean finished) implements SplitCommand {}
 
-    /** Deletes about so many rows of keys that belong to other groups. */
+    /** Deletes about {@code rows} rows of keys that belong to other groups. */
     record DropLeftovers(int rows) implements SplitCommand {}
 }

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Says which defined {@link StorageClass} a version belongs to. It is stored among the headers, and is never sent to a client. A version that
- * has only the name of a class, or the id of a class that is not defined, is stored like all others of its bucket.
+ * Records which defined {@link StorageClass} a version belongs to. It is stored among the headers, and is never sent to
+ * a client. A version that has only the name of a class, or the id of a class that is not defined, is stored like all
+ * others of its bucket.
  *
  * @param id 0 for none
  * @param archive whether clients must restore the version before they read it

@@ -58,9 +58,9 @@ public record StorageClass(
     public enum State {
         ACTIVE,
         RECALLING,
-        /** It is removed as soon as it is empty. This is final. */
+        /** The class is removed as soon as it is empty. This state is final. */
         REMOVING,
-        /** The same, but nothing is deleted at the remote. */
+        /** Like {@link #REMOVING}, but nothing is deleted at the remote. */
         ABANDONING
     }
 

@@ -27,7 +27,7 @@ public sealed interface TierCommand<R extends Reply> extends BucketGroupCommand<
     }
 
     /**
-     * Queues keys whose bytes may not be where their classes want them.
+     * Queues keys whose bytes may not be stored where their storage classes require.
      *
      * @param forLocks whether they join the queue of {@link TierQuery.ListNewLocks} instead
      */

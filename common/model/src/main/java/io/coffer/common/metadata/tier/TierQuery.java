@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The queries of transitions and restores. */
 public sealed interface TierQuery<R extends Reply> extends BucketGroupQuery<R> {
-    /** A page of the keys whose bytes may not be where their classes want them. */
+    /** A page of the keys whose bytes may not be stored where their storage classes require. */
     record ListMoves(ListRevisits page) implements TierQuery<RevisitsReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {

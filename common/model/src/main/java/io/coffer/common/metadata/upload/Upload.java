@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A multipart upload in progress.
  *
- * @param owner whose the object will be
+ * @param owner the account that will own the object
  * @param initiator the account that began the upload
  * @param checksumAlgorithm null when the client named none
  * @param checksumType null when the client named no algorithm

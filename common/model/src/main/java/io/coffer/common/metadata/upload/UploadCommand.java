@@ -26,7 +26,7 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
     /**
      * Begins an upload.
      *
-     * @param owner whose the object will be
+     * @param owner the account that will own the object
      * @param initiator the account that begins the upload
      */
     record CreateUpload(
@@ -152,7 +152,10 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
                     partition, key, upload, List.of(), -1, null, WriteCondition.NONE, versioning, true, null);
         }
 
-        /** @param seconds the {@link ObjectAttributes#FILE_TIME} of the object, which clients of SFTP tell only after the bytes; null for none */
+        /**
+         * @param seconds the {@link ObjectAttributes#FILE_TIME} of the object, which SFTP clients send only after the
+         *     bytes; null for none
+         */
         public CompleteUpload withFileTime(@Nullable Long seconds) {
             return new CompleteUpload(
                     partition,
@@ -204,7 +207,7 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
         }
     }
 
-    /** NO_SUCH_UPLOAD when it is unknown. */
+    /** Aborts an upload. It is refused with NO_SUCH_UPLOAD if the upload is unknown. */
     record AbortUpload(PartitionRef partition, String key, UploadId upload) implements UploadCommand<Reply.Done> {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {

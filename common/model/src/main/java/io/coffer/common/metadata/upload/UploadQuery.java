@@ -57,7 +57,7 @@ public sealed interface UploadQuery<R extends Reply> extends BucketGroupQuery<R>
         }
     }
 
-    /** NO_SUCH_UPLOAD. */
+    /** Returns an upload in progress, or is refused with NO_SUCH_UPLOAD. */
     record GetUpload(PartitionRef partition, String key, UploadId upload) implements UploadQuery<UploadReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {

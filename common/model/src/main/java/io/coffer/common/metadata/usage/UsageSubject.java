@@ -33,7 +33,7 @@ public record UsageSubject(List<UsageName> path) {
         return new UsageSubject(path.subList(0, depth));
     }
 
-    /** Empty for a tenant and for the cluster. */
+    /** The id of the subject's account; empty for a tenant and for the cluster. */
     public String accountId() {
         return depth() < ACCOUNT ? "" : IdCodec.account(at(ACCOUNT).id()).value();
     }

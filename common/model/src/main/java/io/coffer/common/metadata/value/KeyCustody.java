@@ -92,7 +92,7 @@ public record KeyCustody(long generation, String whyWhole, String sealing, Map<D
         return StandardCharsets.UTF_8.encode(text.toString());
     }
 
-    /** A value of an unknown form tells nothing, so it is {@link #NONE}. */
+    /** Decodes the record. A value in an unknown format is treated as {@link #NONE}. */
     public static KeyCustody decode(ByteBuffer bytes) {
         String text = StandardCharsets.UTF_8.decode(bytes).toString();
         Matcher head = HEAD.matcher(text);

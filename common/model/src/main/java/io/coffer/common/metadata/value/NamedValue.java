@@ -25,7 +25,7 @@ public final class NamedValue<T, X extends Exception> {
     private final Decoder<T, X> decoder;
     private final Function<T, ByteBuffer> encoder;
 
-    /** Saves decoding the same bytes again for readers that poll. */
+    /** The last decoded value, which saves readers that poll from decoding the same bytes again. */
     private volatile @Nullable Decoded<T> last;
 
     private record Decoded<T>(ByteBuffer bytes, T value) {}

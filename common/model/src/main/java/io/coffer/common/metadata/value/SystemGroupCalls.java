@@ -13,7 +13,10 @@ import io.coffer.common.metadata.SystemGroupQuery;
  * @param <X> the exception by which the caller's layer reports a failed call
  */
 public interface SystemGroupCalls<X extends Exception> {
-    /** How often a change is tried while others change the same thing. Terraform makes ten calls at once. */
+    /**
+     * The most attempts of a change that conflicts with concurrent ones. It allows for Terraform, which makes ten calls
+     * at once.
+     */
     int MAX_ATTEMPTS = 32;
 
     /** Reads something, and changes it with a command that is refused with {@code STALE_EPOCH} if it has changed meanwhile. */

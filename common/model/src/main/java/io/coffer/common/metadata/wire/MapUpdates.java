@@ -23,9 +23,15 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Changes of the cluster map to messages of bounded size, and back. An instance gathers the messages of one stream. */
+/**
+ * Splits changes of the cluster map into messages of bounded size, and reassembles them. An instance gathers the
+ * messages of one stream.
+ */
 public final class MapUpdates {
-    /** Rows in one message: below a megabyte, as the largest row, a volume of 32 members, has little more than a kilobyte. */
+    /**
+     * The most rows in one message. They stay below a megabyte, because the largest row, a volume of 32 members, has
+     * little more than a kilobyte.
+     */
     static final int ROWS_PER_MESSAGE = 700;
 
     private final List<MapUpdate> parts = new ArrayList<>();
