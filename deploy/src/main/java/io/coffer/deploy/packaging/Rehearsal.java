@@ -52,7 +52,10 @@ final class Rehearsal {
         this.metaserver = freePort();
     }
 
-    /** Needs a directory for it all, the seconds of traffic for the cluster, and then the command that starts {@code coffer} in another JVM, which learns what tools use. */
+    /**
+     * Runs the rehearsal. The arguments are a working directory, the seconds of traffic for the cluster, and the
+     * command that starts {@code coffer} in another JVM, which records the classes that tools use.
+     */
     public static void main(String[] args) {
         try {
             new Rehearsal(args[0])
@@ -78,7 +81,10 @@ final class Rehearsal {
         cluster(clusterTraffic);
     }
 
-    /** The hosts of {@code coffer setup} serve TLS, whose classes take a tool longer to load than all others. */
+    /**
+     * Runs a tool over TLS, as the hosts of {@code coffer setup} require. The classes of TLS take a tool longer to load
+     * than all others.
+     */
     private void askOverTls(List<String> tool) throws IOException, InterruptedException {
         int admin = freePort();
         String config = "tls.enabled: true\n" + address("s3.address", freePort()) + address("admin.address", admin);
@@ -162,7 +168,10 @@ final class Rehearsal {
         }
     }
 
-    /** Any metaserver may come to lead, and would add groups up to its own setting. */
+    /**
+     * The settings of a metaserver. Each gets the same number of groups, because any may become leader and add groups
+     * up to its own setting.
+     */
     private String metaserver(int rpc, int admin) throws IOException {
         return "founding.bucket-groups: 1\n" + address("rpc.address", rpc) + address("raft.address", freePort())
                 + address("metaserver.admin", admin);
@@ -176,7 +185,7 @@ final class Rehearsal {
         return "http://127.0.0.1:" + port;
     }
 
-    /** Its gateway does not read the files of the other nodes, which are on other hosts in a real cluster. */
+    /** Starts one node. Its gateway does not read the files of the other nodes, which are on other hosts in a real cluster. */
     private void startNode(int number, int s3, int admin, String more) throws IOException {
         String name = "node-" + number;
         String config = """

@@ -37,17 +37,17 @@ import tools.jackson.databind.json.JsonMapper;
  * items: a refusal of one thing is an answer, and a failure that would hit all further calls too is an {@link IOException}. Used by one thread.
  */
 public final class StoreClient implements AutoCloseable {
-    /** It includes the TLS handshake, which takes a new JVM seconds on a busy host. */
+    /** The limit for connecting includes the TLS handshake, which takes a new JVM seconds on a busy host. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final String MINIO_PATH = "/minio/admin/v3/";
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final int NOT_IMPLEMENTED = 501;
 
-    /** An ended session, both forms of the permanent key, and a new session. */
+    /** The limit of attempts for one call: an expired session, the permanent key with and without white space, and a new session. */
     private static final int MAX_SIGNERS = 4;
 
-    /** Refusals that are about the key, the clock or the region. */
+    /** The error codes for a wrong key, clock or region, with which every further call would fail too. */
     private static final Set<String> FATAL = Set.of(
             "InvalidAccessKeyId", "SignatureDoesNotMatch", "RequestTimeTooSkewed", "AuthorizationHeaderMalformed");
 
@@ -57,13 +57,13 @@ public final class StoreClient implements AutoCloseable {
     private final PooledClient http;
     private Duration timeout = Duration.ofSeconds(60);
 
-    /** Derived at its first use, because that is slow. */
+    /** The key for encrypted bodies. It is derived at its first use, because the derivation is slow. */
     private @Nullable BodyKey bodyKey;
 
-    /** The target with the key or session that signs now. */
+    /** The target with the key or session that currently signs requests. */
     private Target signing;
 
-    /** Whether the store has refused the secret without the white space around it. */
+    /** Whether the secret is used with its surrounding white space, because the store has refused it without. */
     private boolean keepsSpaces;
 
     private enum Protocol {
@@ -124,8 +124,10 @@ public final class StoreClient implements AutoCloseable {
     }
 
     /**
+     * The store's answer to one call.
+     *
      * @param code the error code; empty for a success
-     * @param revision that of a document of S3; empty if the store names none
+     * @param revision the revision of an S3 document; empty if the store names none
      */
     @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
     public record Answer(int status, byte[] body, String code, String message, String revision) {
@@ -158,7 +160,7 @@ public final class StoreClient implements AutoCloseable {
         return bucket(method, bucket, subresource, body, "");
     }
 
-    /** @param revision that of the document which the call replaces; empty for any */
+    /** @param revision the revision of the document that the call replaces; empty to replace any */
     public Answer bucket(String method, String bucket, String subresource, byte[] body, String revision)
             throws IOException {
         return send(
@@ -177,7 +179,7 @@ public final class StoreClient implements AutoCloseable {
     /**
      * Calls a route of the admin API. The target must be the admin address.
      *
-     * @param path behind {@code /v1/}
+     * @param path the path after {@code /v1/}
      * @param document empty for no body
      */
     public Answer api(String method, String path, Map<String, String> query, Map<String, ?> document)
@@ -185,7 +187,7 @@ public final class StoreClient implements AutoCloseable {
         return api(method, path, query, document, "");
     }
 
-    /** @param revision that of the document which the call replaces; empty for any */
+    /** @param revision the revision of the document that the call replaces; empty to replace any */
     public Answer api(String method, String path, Map<String, String> query, Map<String, ?> document, String revision)
             throws IOException {
         byte[] body = document.isEmpty() ? new byte[0] : JSON.writeValueAsBytes(document);
@@ -282,7 +284,7 @@ public final class StoreClient implements AutoCloseable {
         }
     }
 
-    /** Whether a refused call has another signer by now. This may ask for a one-time code. */
+    /** Tries to switch to another signer after a refusal, and returns whether it did. This may ask for a one-time code. */
     public boolean mayRepeat(int attempt, String errorCode) throws IOException {
         if (errorCode.equals("SignatureDoesNotMatch") && !secretKey().equals(signing.secretKey())) {
             keepsSpaces = true;
@@ -292,7 +294,7 @@ public final class StoreClient implements AutoCloseable {
         return attempt < MAX_SIGNERS && target.sessions().recoverFrom(errorCode);
     }
 
-    /** The form of the secret that signs now. */
+    /** The secret that currently signs requests, with or without its surrounding white space. */
     public String secretKey() {
         return keepsSpaces ? signing.secretKey() : SecretText.strip(signing.secretKey());
     }

@@ -65,7 +65,7 @@ public final class XmlDocuments {
                 .orElse("");
     }
 
-    /** Removes all elements of a name, and returns whether one of them said something. */
+    /** Removes all elements of a name, and returns whether any of them had a value other than {@code false}. */
     public static boolean remove(Element parent, String name) {
         boolean said = false;
         for (Element element : all(parent, name)) {

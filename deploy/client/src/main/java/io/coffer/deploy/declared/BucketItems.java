@@ -36,7 +36,10 @@ final class BucketItems {
      * @param revision empty if a write may replace any
      */
     private record Stored(String subresource, Optional<byte[]> bytes, String revision) {
-        /** A document with a control character cannot be parsed. If it counted as missing, its entries would be lost. */
+        /**
+         * Parses the document, and fails if it cannot, as with a control character. If it counted as missing, its
+         * entries would be lost.
+         */
         Optional<Element> xml() throws IOException {
             Optional<Element> document = bytes.flatMap(XmlDocuments::parse);
             if (bytes.isPresent() && document.isEmpty()) {
@@ -54,7 +57,7 @@ final class BucketItems {
         this.bucket = Item.thing("bucket " + name, items.declared(Items.account(account)), this::compare);
     }
 
-    /** Object lock needs versioning, and the policy comes last because it may deny the other changes. */
+    /** Adds the bucket's items in order: object lock needs versioning, and the policy comes last because it may deny the other changes. */
     void add() {
         items.add(bucket);
         declared.protection().ifPresent(this::addProtection);
@@ -101,7 +104,7 @@ final class BucketItems {
                 () -> Store.require(store.s3(account).createBucket(name, declared.creationHeaders())));
     }
 
-    /** The admin API knows a bucket that is unique only in its tenant as TENANT:NAME. */
+    /** The bucket's path in the admin API, which uses TENANT:NAME for a bucket whose name is unique only in its tenant. */
     private String path(Store store) throws IOException {
         return "buckets/" + store.bucket(account, name).map(Store.Bucket::name).orElse(name);
     }
@@ -123,7 +126,7 @@ final class BucketItems {
         }));
     }
 
-    /** A pending shortening to the declared length counts as applied. */
+    /** Adds the item for the recovery window. A pending shortening to the declared length counts as applied. */
     private void addWindow(Duration length) {
         String wanted = Durations.print(length);
         items.add(bucket.part("recovery window", wanted, store -> {
@@ -160,9 +163,9 @@ final class BucketItems {
     }
 
     /**
-     * A document that is replaced as a whole, unless the stored one has all its values.
+     * Adds the item for a document that is replaced as a whole, unless the stored document has all the declared values.
      *
-     * @param isComplete whether the stored one must have no others
+     * @param isComplete whether the stored document must also have no other values
      */
     private void addDocument(String subresource, String xml, boolean isComplete) {
         List<String> wanted = values(parse(xml));
@@ -241,7 +244,7 @@ final class BucketItems {
                 : new Stored(subresource, Optional.of(Store.require(answer).body()), answer.revision());
     }
 
-    /** Fails if the stored document is no longer the one that the difference has shown. */
+    /** Writes a document, and fails if the stored one has changed since the comparison. */
     private void put(Store store, Stored compared, byte[] document) throws IOException {
         Store.require(store.s3(account).bucket("PUT", name, compared.subresource(), document, compared.revision()));
     }

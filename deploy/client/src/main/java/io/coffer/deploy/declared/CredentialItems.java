@@ -21,7 +21,10 @@ final class CredentialItems {
     private static final Pattern ACCESS_KEY = Pattern.compile("[A-Za-z0-9_+.@-]{3,128}");
     private static final Pattern SECRET = Pattern.compile("\\P{Cntrl}{8,128}");
 
-    /** MinIO's protocol would widen a declared policy to MinIO's meaning. So the key starts without rights, and the admin API sets its policy. */
+    /**
+     * The policy with which a key is created. MinIO's protocol would widen a declared policy to MinIO's meaning, so the
+     * key starts without rights, and the admin API then sets its policy.
+     */
     private static final JsonNode NO_RIGHTS = JsonReader.checkedTree(
             "{\"Version\":\"2012-10-17\",\"Statement\":[{\"Effect\":\"Deny\",\"Action\":\"*\",\"Resource\":\"*\"}]}");
 
@@ -47,7 +50,7 @@ final class CredentialItems {
         }
     }
 
-    /** People change their passwords, so the declared one is only the first. */
+    /** Adds the item that sets a password only if the user has none, because people change their passwords. */
     private void addPassword(Item owner, String user, String password) {
         String path = "accounts/" + account + "/users/" + user;
         items.add(owner.part(

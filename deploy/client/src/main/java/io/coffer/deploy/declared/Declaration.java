@@ -165,7 +165,7 @@ record Declaration(
         }
     }
 
-    /** One of the store's own checks. */
+    /** A validation by the store's own code. */
     @FunctionalInterface
     interface StoreCheck {
         void run() throws RequestException;

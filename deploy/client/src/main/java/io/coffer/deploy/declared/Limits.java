@@ -140,7 +140,7 @@ final class Limits {
      */
     private record Field<T>(String name, Optional<? extends Limit> declared, Function<T, @Nullable Long> present) {}
 
-    /** Finds the path of a holder of limits in the admin API. That of a bucket is known only once the bucket exists. */
+    /** Finds the admin API's path for a tenant, account or bucket. A bucket's path is known only once the bucket exists. */
     @FunctionalInterface
     interface Path {
         String in(Store store) throws IOException;

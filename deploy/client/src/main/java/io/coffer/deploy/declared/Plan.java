@@ -16,7 +16,7 @@ public final class Plan {
         NONE,
         CREATE,
         UPDATE,
-        /** The item is left as it is, and the rest is applied. */
+        /** The item is left as it is, and the other items are applied. */
         SKIP,
         /** Nothing is applied. */
         CONFLICT
@@ -146,7 +146,10 @@ public final class Plan {
         finished.accept(unreported);
     }
 
-    /** The first declared secret of a key is recorded even if it is skipped. Otherwise a later start would take it for a new one, and undo a rotation. */
+    /**
+     * Whether the item is the first declared secret of a key, which is recorded even if it is skipped. Otherwise a
+     * later start would treat it as a new secret, and undo a rotation.
+     */
     private boolean isFirstSecret(Item item) {
         return item.secret() && steps.stream().anyMatch(step -> item.needs().contains(step.item));
     }

@@ -2,7 +2,7 @@ package io.coffer.deploy.declared;
 
 import java.io.IOException;
 
-/** The store wants an approval or a one-time code for a change, so repeating it at once is of no use. */
+/** The store requires an approval or a one-time code for a change, so an immediate retry would fail too. */
 public final class SafeguardException extends IOException {
 
     SafeguardException(String reason) {

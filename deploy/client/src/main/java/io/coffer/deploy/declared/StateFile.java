@@ -20,12 +20,15 @@ import java.util.regex.Pattern;
 
 /** A file of declared state that has passed all checks that need no store. See docs/use/declared-state.md. */
 public final class StateFile {
-    /** The name of the account that a server's start acts for. */
+    /** Finds the length of a recovery window in the text of the file. */
     private static final Pattern WINDOW = Pattern.compile("recovery-window[\"']?\\s*:\\s*[\"']?([0-9.]+ *\\w+)");
 
     private static final String ROOT = "root";
 
-    /** A quarter of the entries that {@link AppliedItems} has room for, because it also keeps those of earlier files. */
+    /**
+     * The limit of items in a file. It is a quarter of the capacity of {@link AppliedItems}, which also keeps the items
+     * of earlier files.
+     */
     private static final int MAX_ITEMS = 4000;
 
     private final String path;
@@ -61,7 +64,7 @@ public final class StateFile {
         }
     }
 
-    /** A doubt about a file that is valid, but is rarely meant. */
+    /** A warning about a file that is valid, but probably not what its author intended. */
     public Optional<String> warning() {
         return warning;
     }
@@ -79,7 +82,7 @@ public final class StateFile {
     /** The plan of the command, which compares every item. */
     public Plan plan(Store store, boolean replaceSecrets, Consumer<String> progress) throws IOException {
         Plan plan = new Plan(items(store.ownAccount(), _ -> replaceSecrets, false), store, _ -> false, progress);
-        // People often end the command at its question, which would leave the keys behind.
+        // People often abort the command at its confirmation prompt, which would leave the temporary keys behind.
         store.deleteKeys();
         return plan;
     }

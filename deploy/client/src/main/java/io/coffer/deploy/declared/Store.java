@@ -105,7 +105,7 @@ public final class Store implements AutoCloseable {
         return get(path).status() == FORBIDDEN ? Optional.empty() : find(type, path);
     }
 
-    /** Empty if there is no such account. */
+    /** The id of the named account; empty if there is no such account. */
     String accountId(String name) throws IOException {
         return name.equals(ownAccount())
                 ? caller.accountId()

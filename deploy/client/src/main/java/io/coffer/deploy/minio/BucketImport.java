@@ -162,7 +162,10 @@ final class BucketImport {
         }
     }
 
-    /** MinIO also exports some settings that nobody has made. The file of the targets is XML too, in spite of its name. */
+    /**
+     * Whether a setting's file is an XML document without values, which MinIO exports for some settings that were never
+     * made. The file of the targets is XML too, in spite of its name.
+     */
     private static boolean isUnset(byte[] content) {
         return XmlDocuments.parse(content)
                 .filter(document -> document.getTextContent().isBlank())

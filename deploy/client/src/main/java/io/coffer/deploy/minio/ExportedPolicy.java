@@ -16,10 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A policy of an export, prepared so that it allows no more here than at MinIO. The store translates every policy that arrives by MinIO's
- * protocol ({@link MinioDialect}). This class also removes the permissions that had no effect at MinIO, and words the differences.
+ * protocol ({@link MinioDialect}). This class also removes the permissions that had no effect at MinIO, and describes the differences.
  */
 public final class ExportedPolicy {
-    /** MinIO accepts these actions in a permission, but asks for the action without "Version". */
+    /** Actions that have no effect at MinIO: it accepts them in a policy, but checks the action without "Version". */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "s3:DeleteObjectVersion",
             "s3:GetObjectVersionTagging",

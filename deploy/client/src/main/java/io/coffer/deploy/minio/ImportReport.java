@@ -51,7 +51,7 @@ public final class ImportReport {
         changed.add(new Remark(kind, name, how));
     }
 
-    /** Notes the store's answer to one thing, and returns whether it was taken. */
+    /** Records the store's answer for one item, and returns whether the item was imported. */
     boolean note(String kind, String name, StoreClient.Answer answer) {
         if (answer.isOk()) {
             took(kind);

@@ -17,7 +17,7 @@ final class KeyImport {
     private static final String KEY = "service account";
     private static final String NEVER = "1970-01-01T00:00:00Z";
 
-    /** The document with which the admin protocol says that a key has no policy of its own. */
+    /** The document that means "this key has no policy of its own" in the admin protocol. */
     private static final Map<String, String> NO_POLICY = Map.of("Version", "");
 
     private final StoreClient store;

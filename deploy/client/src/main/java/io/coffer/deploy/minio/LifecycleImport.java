@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** Imports the lifecycle rules of one bucket. A rule that the store refuses does not cost the other rules. */
+/** Imports the lifecycle rules of one bucket. If the store refuses a rule, the other rules are still imported. */
 final class LifecycleImport {
     private static final String FILTER = "Filter";
 
-    /** Leaving one of these out of a rule never deletes more than MinIO would have. */
+    /** The elements of a rule that Coffer does not support. A rule without them never deletes more than it did at MinIO. */
     private static final List<String> NOT_OFFERED =
             List.of("Transition", "NoncurrentVersionTransition", "DelMarkerExpiration", "AllVersionsExpiration");
 
@@ -104,7 +104,7 @@ final class LifecycleImport {
         return XmlDocuments.parse(xml.getBytes(StandardCharsets.UTF_8)).orElseThrow();
     }
 
-    /** The added rule counts even if its owner has changed or disabled it. */
+    /** Whether a rule aborts all incomplete uploads. The rule that an import has added counts even if it was changed or disabled since. */
     private static boolean isUploadCleanup(Element rule) {
         return XmlDocuments.text(rule, "ID").equals(CLEANUP_ID)
                 || !XmlDocuments.text(rule, "AbortIncompleteMultipartUpload").isBlank()
@@ -125,7 +125,7 @@ final class LifecycleImport {
         return store.bucket("PUT", bucket, "lifecycle", XmlDocuments.write(some));
     }
 
-    /** Removes the actions that are empty or not offered, and returns whether one is left. */
+    /** Removes the actions that are empty or unsupported, and returns whether any action is left. */
     private boolean keepExpiry(Element rule) {
         for (String action : NOT_OFFERED) {
             if (XmlDocuments.remove(rule, action)) {

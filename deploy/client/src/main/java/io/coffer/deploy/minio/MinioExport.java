@@ -46,7 +46,7 @@ public final class MinioExport {
 
     private MinioExport() {}
 
-    /** @throws IOException if it is not such a file, with the reason for people */
+    /** @throws IOException if the file is not an export of MinIO; the message is meant for the operator */
     public static MinioExport read(byte[] zip) throws IOException {
         if (!hasEnd(zip)) {
             throw new IOException("it is not a zip file, or it is incomplete");
@@ -100,7 +100,7 @@ public final class MinioExport {
                 return document;
             }
         } catch (JsonException e) {
-            // Reported below.
+            // The exception below reports this case too.
         }
         throw new IOException(name + " is not a JSON object");
     }

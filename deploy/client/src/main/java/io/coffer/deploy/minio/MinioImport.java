@@ -11,7 +11,7 @@ public final class MinioImport {
     /**
      * @param target the S3 address, and a key with all rights of the account
      * @param minioRoot the name of MinIO's root user, whose service accounts become keys of the account itself; empty to leave them out
-     * @param report is filled on the way, so that it also tells how far an import came that broke off
+     * @param report is filled as the import proceeds, so that it also shows how far an interrupted import got
      * @throws IOException if the store cannot be reached or fails
      */
     public static void run(List<MinioExport> exports, StoreClient.Target target, String minioRoot, ImportReport report)

@@ -122,7 +122,7 @@ public record AlarmsConfig(String name, Duration criticalAfter, Duration warning
             }
         }
 
-        /** The token is a secret, and the address may hold one. */
+        /** Hides all values, because the token is a secret and the address may contain one. */
         @Override
         public String toString() {
             return "Webhook[hidden]";

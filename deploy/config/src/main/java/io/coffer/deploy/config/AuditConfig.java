@@ -115,7 +115,7 @@ public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusal
             }
         }
 
-        /** The token is a secret, and the address may hold one. */
+        /** Hides all values, because the token is a secret and the address may contain one. */
         @Override
         public String toString() {
             return "Webhook[hidden]";

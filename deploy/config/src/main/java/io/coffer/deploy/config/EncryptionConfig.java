@@ -39,7 +39,7 @@ public record EncryptionConfig(
         return !rootKey.isEmpty() || !rootKeyFile.isEmpty() || !vault.address().isEmpty();
     }
 
-    /** It could be the encryption key. */
+    /** Hides all values, because one of them may be the encryption key. */
     @Override
     public String toString() {
         return "Encryption[hidden]";

@@ -21,7 +21,7 @@ public record ForwardedConfig(List<String> from, ForwardedHeader header) {
         TrustedRanges.of("from", from);
     }
 
-    /** Has the handler see the visitors. */
+    /** Wraps the handler so that it sees the clients that the trusted proxies report, instead of the proxies. */
     public ExchangeHandler before(ExchangeHandler handler) {
         return from.isEmpty() ? handler : new ForwardingProxies(TrustedRanges.of("from", from), header).before(handler);
     }

@@ -39,7 +39,10 @@ public record HardwareConfig(
      * @param caFile a PEM file with the controller's certificate or its authority; empty for the authorities of the Java runtime
      */
     public record Redfish(String address, String user, String passwordFile, String caFile) {
-        /** The password travels with each request, so plain HTTP may only reach a proxy on the same host. */
+        /**
+         * A valid address of the controller. The password travels with each request, so plain HTTP may only reach a
+         * proxy on the same host.
+         */
         private static final Pattern ADDRESS = Pattern.compile(
                 "(https://([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\\[[0-9A-Fa-f:]+])|http://127\\.0\\.0\\.1)(:\\d{1,5})?(/|/redfish/v1/?)?");
 

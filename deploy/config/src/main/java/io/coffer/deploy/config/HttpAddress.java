@@ -15,7 +15,7 @@ final class HttpAddress {
                 return;
             }
         } catch (URISyntaxException e) {
-            // Said below.
+            // The exception below reports this case too.
         }
         throw new IllegalArgumentException(key + " must be an address such as " + example);
     }

@@ -25,7 +25,7 @@ public record LifecycleConfig(Duration look, int removals, Duration day) {
         }
     }
 
-    /** The same for the metaserver. */
+    /** These settings in the form that the metaserver takes. */
     public LifecyclePace pace() {
         return new LifecyclePace(look, removals, new LifecycleDay(day.toMillis()));
     }

@@ -12,7 +12,7 @@ import java.net.UnknownHostException;
  */
 public record Listen(HostPort address, String advertise) {
     public Listen {
-        // An IPv6 address has more than one.
+        // A single colon introduces a port, whereas an IPv6 address has several.
         if (advertise.indexOf(':') >= 0 && advertise.indexOf(':') == advertise.lastIndexOf(':')) {
             throw new IllegalArgumentException("advertise names a host, without a port: '" + advertise + "'");
         }

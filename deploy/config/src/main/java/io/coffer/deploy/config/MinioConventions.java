@@ -16,7 +16,7 @@ public final class MinioConventions {
     private static final Logger LOG = LoggerFactory.getLogger(MinioConventions.class);
     private static final String ORIGINS = "MINIO_API_CORS_ALLOW_ORIGIN";
 
-    /** Each of these gives MinIO a key, or a service with keys. */
+    /** The variables that configure an encryption key or a key service in MinIO. */
     private static final List<String> KEY_VARIABLES = List.of(
             "MINIO_KMS_SECRET_KEY",
             "MINIO_KMS_MASTER_KEY",
@@ -29,14 +29,15 @@ public final class MinioConventions {
     private static final String ALL_INTERFACES = "0.0.0.0";
     private static final String OWN_ADDRESS = "COFFER_S3_ADDRESS";
 
-    /** {@code /data{1...4}}: MinIO counts these itself, as no shell does. */
+    /** Matches a range such as {@code /data{1...4}}, which MinIO expands itself because no shell does. */
     private static final Pattern RANGE = Pattern.compile("(.*?)\\{([0-9]{1,4})\\.\\.\\.([0-9]{1,4})\\}(.*)");
 
     private MinioConventions() {}
 
     /**
-     * Whether the root account's key pair is given as to MinIO, and the environment doesn't say where S3 is to be served. A store that has a pair
-     * of its own wasn't made in MinIO's place, and stays where it was served.
+     * Whether MinIO's conventions apply: the root key pair is in MinIO's variables, and the environment sets no S3
+     * address. They do not apply to a store with a pair of its own, which was not created to replace MinIO, and keeps
+     * its address.
      */
     public static boolean isIn(Map<String, String> environment, List<String> directories) {
         return RootCredentials.areOfMinio(environment)
@@ -44,7 +45,10 @@ public final class MinioConventions {
                 && directories.stream().noneMatch(RootCredentials::areKeptIn);
     }
 
-    /** The environment with MinIO's variable for CORS under Coffer's name, unless that is set too. MinIO takes any text there, so none stops the start. */
+    /**
+     * The environment with MinIO's CORS variable copied to Coffer's, unless that is set too. MinIO accepts any text
+     * there, so an invalid origin is ignored and does not stop the start.
+     */
     public static Map<String, String> translated(Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         List<String> origins = new ArrayList<>();
@@ -80,7 +84,7 @@ public final class MinioConventions {
                                 .formatted(String.join(", ", given)));
     }
 
-    /** The same port on all interfaces, where MinIO listens. */
+    /** The same port on all interfaces, because MinIO listens on all of them. */
     public static HostPort everywhere(HostPort address) {
         return new HostPort(ALL_INTERFACES, address.port());
     }
@@ -90,7 +94,7 @@ public final class MinioConventions {
         return HostPort.parse(text.startsWith(":") ? ALL_INTERFACES + text : text);
     }
 
-    /** The directories that the arguments name; in a range, each. */
+    /** The directories that the arguments name, with ranges expanded. */
     public static List<String> directories(List<String> arguments) {
         List<String> all = new ArrayList<>();
         for (String argument : arguments) {

@@ -71,7 +71,7 @@ public record NodeConfig(
                 .subdirectory(DirectoryNames.canonical(directory).substring(1));
     }
 
-    /** Where its identity and keys are. */
+    /** The directory with the node's identity and keys. */
     public FileSystem keys() throws IOException {
         return files().subdirectory(RootCredentials.KEYS);
     }

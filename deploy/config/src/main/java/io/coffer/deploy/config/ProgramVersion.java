@@ -16,7 +16,7 @@ public final class ProgramVersion {
         return version == null ? "development" : version;
     }
 
-    /** Logs the note when the system group answers. The start does not wait for that. */
+    /** Logs a note if an upgrade is unfinished, as soon as the system group answers. The start does not wait for that. */
     public static void logUnfinishedUpgrade(MetadataClient metadata) {
         var _ = metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
                 .thenAccept(ProgramVersion::logUnfinishedUpgrade);

@@ -18,7 +18,7 @@ public record RolesConfig(
         Server dataserver,
         Gateway gateway,
         TracingConfig tracing) {
-    /** Each role may invite those after it into the cluster. */
+    /** The roles in descending order of rights. Each may invite those after it into the cluster. */
     private static final List<Node.Role> BY_RIGHTS =
             List.of(Node.Role.METASERVER, Node.Role.GATEWAY, Node.Role.DATASERVER);
 

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The key pair of the root account. It comes from the environment, or is generated at the first start and stored in a file that only its owner can read.
  *
- * @param secretKey as it is given, with any white space around it
- * @param made whether it was made just now, to be printed this once
+ * @param secretKey the secret as it was given, with any white space around it
+ * @param made whether the pair was just generated, and must therefore be printed once
  */
 public record RootCredentials(String accessKey, String secretKey, boolean made) {
     public static final String ACCESS_VARIABLE = "COFFER_ROOT_ACCESS_KEY";
@@ -34,10 +34,10 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
 
     public static final String FILE = "root";
 
-    /** The file beside it in which a metaserver keeps the key of its host. */
+    /** The file beside {@link #FILE} in which a metaserver keeps the admin key of its host. */
     public static final String HOST_FILE = "host";
 
-    /** Where MinIO has them; taken where ours aren't set, so that what was made for MinIO starts as it is. */
+    /** MinIO's variables for the pair. They apply if Coffer's are not set, so that a deployment written for MinIO starts unchanged. */
     private static final Variables OF_MINIO = new Variables(MINIO_ACCESS_VARIABLE, MINIO_SECRET_VARIABLE);
 
     private static final Variables OWN = new Variables(ACCESS_VARIABLE, SECRET_VARIABLE);
@@ -55,20 +55,20 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
 
     private static final int MIN_SECRET_LENGTH = 8;
 
-    /** The names of the two variables that have a pair. */
+    /** The names of the two variables that hold a key pair. */
     private record Variables(String access, String secret) {
         boolean areIn(Map<String, String> environment) {
             return SecretVariable.isIn(environment, access) || SecretVariable.isIn(environment, secret);
         }
     }
 
-    /** Whether the pair is where MinIO has it. */
+    /** Whether the pair is given only in MinIO's variables. */
     static boolean areOfMinio(Map<String, String> environment) {
         return !OWN.areIn(environment) && OF_MINIO.areIn(environment);
     }
 
     /**
-     * The pair to use. One that is kept stays in use where only MinIO's variables are set: they may be there for a MinIO beside this store.
+     * Finds the pair to use. A stored pair takes precedence over MinIO's variables, which may be meant for a MinIO server beside this store.
      *
      * @param keys the directory of keys
      * @throws StartException if only one of the variables is set, one is unusable, or the file is damaged
@@ -78,7 +78,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
         return find(environment, keys, Optional.empty(), random);
     }
 
-    /** The same for a store whose metadata may have a pair, which then stays instead of a new one. */
+    /** Finds the pair for a store whose metadata may already have one, which is then kept instead of generating a new pair. */
     public static RootCredentials find(
             Map<String, String> environment, SmallFiles keys, Optional<RootCredentials> current, SecureRandom random)
             throws StartException {
@@ -111,7 +111,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
         }
     }
 
-    /** The pair in the variables that nobody but Coffer reads; see {@link #given}. */
+    /** The pair in Coffer's own variables, ignoring MinIO's; see {@link #given}. */
     public static Optional<RootCredentials> own(Map<String, String> environment) throws StartException {
         return OWN.areIn(environment) ? given(environment) : Optional.empty();
     }
@@ -234,7 +234,7 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
         return other;
     }
 
-    /** Deletes this pair, which a start has made that failed; leaves any other one. */
+    /** Deletes the stored pair if it is this one, after the start that generated it has failed. Any other pair stays. */
     public void forget(SmallFiles keys) {
         try {
             if (read(keys).filter(kept -> kept.accessKey.equals(accessKey)).isPresent()) {
@@ -261,12 +261,12 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
                 : List.of("the root access key and its secret are in " + kept.getAbsolutePath() + ";" + advice);
     }
 
-    /** A command that stores something at an S3 endpoint, for who has just made one. */
+    /** An example command for a new user, which creates a bucket at the S3 endpoint. */
     public static String firstCommand(String s3) {
         return "aws --endpoint-url " + s3 + " s3 mb s3://first-bucket";
     }
 
-    /** The same where the endpoint has a certificate that the server made for itself, which nobody trusts yet. */
+    /** The example command for an endpoint with a self-signed certificate, which no client trusts yet. */
     public static String firstCommand(String s3, File certificate) {
         return "aws --ca-bundle " + certificate.getAbsolutePath() + " --endpoint-url " + s3
                 + " s3 mb s3://first-bucket";

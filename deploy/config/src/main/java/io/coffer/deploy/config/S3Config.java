@@ -69,7 +69,7 @@ public record S3Config(
         return new S3Config(other, domains, maxConnections, maxRequests, proxies, forwarded, listen, corsOrigins);
     }
 
-    /** How the endpoint behaves. */
+    /** The settings of the S3 service. */
     public S3Settings settings() {
         return S3Settings.DEFAULT
                 .withBaseDomains(domains)
@@ -78,7 +78,7 @@ public record S3Config(
                 .withCorsOrigins(corsOrigins);
     }
 
-    /** Which signatures it accepts. */
+    /** The settings that decide which signatures the endpoint accepts. */
     public AuthSettings signatures(Switches switches) {
         return AuthSettings.DEFAULT.withSigV2(switches.get(Switch.SIGV2));
     }

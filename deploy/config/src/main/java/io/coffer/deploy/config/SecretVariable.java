@@ -11,31 +11,31 @@ import org.jspecify.annotations.Nullable;
 public final class SecretVariable {
     public static final String FILE = "_FILE";
 
-    /** Where engines of containers put secrets; a name without a directory is one of them. */
+    /** The directory in which container engines put secrets. A file name without a directory refers to it. */
     private static final String SECRETS = "/run/secrets";
 
-    /** Images that were made for MinIO name secrets that needn't be there. */
+    /** The prefix of MinIO's variables. Images that were made for MinIO name secret files that may not exist. */
     private static final String MINIO = "MINIO_";
 
     private static final int MAX_BYTES = 4096;
 
     private SecretVariable() {}
 
-    /** Whether it is set in one way or the other. */
+    /** Whether the variable is set, directly or through a file. */
     static boolean isIn(Map<String, String> environment, String name) {
         return !environment.getOrDefault(name, "").isEmpty() || file(environment, name) != null;
     }
 
     /**
-     * The value, that of the file if there is one; empty when it isn't set.
+     * The content of the variable's file if there is one, or else its value; empty if neither is set.
      *
-     * @throws StartException if it is only in a file that can't be read
+     * @throws StartException if the value is only in a file that cannot be read
      */
     public static String value(Map<String, String> environment, String name) throws StartException {
         return SecretText.strip(asGiven(environment, name));
     }
 
-    /** The same with the white space of the variable, for a secret key of which {@link SecretText#candidates} are tried. */
+    /** Like {@link #value}, but keeps the variable's white space, for a secret key of which {@link SecretText#candidates} are tried. */
     public static String asGiven(Map<String, String> environment, String name) throws StartException {
         String plain = environment.getOrDefault(name, "");
         File file = file(environment, name);

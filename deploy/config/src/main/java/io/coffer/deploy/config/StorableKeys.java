@@ -27,18 +27,21 @@ public final class StorableKeys {
     private static final Pattern STORABLE = Pattern.compile(
             "(federation\\.(?:ldap|keystone|openid\\[])|tls\\.acme|audit\\.(?:syslog|webhook)|audit(?=\\.deletions)|locks(?=\\.longest-retention$)|alarms(?:\\.email|\\.webhook)?)\\.(.+)");
 
-    /** The keys that name files or programs, and the name of a provider, which is a part of its stored keys. */
+    /**
+     * Matches the keys that the cluster cannot store: those that name files or programs, and a provider's name, which
+     * is a part of its stored keys.
+     */
     private static final Pattern OF_HOST =
             Pattern.compile(".*-file|audit\\.syslog\\.(certificate|key)|tls\\.acme\\.dns-hook.*|.*\\[]\\.name");
 
-    /** The address of a webhook often contains a secret. */
+    /** Matches the keys whose values are secret. The address of a webhook often contains a secret. */
     private static final Pattern SECRET = Pattern.compile(".*(password|secret|token|webhook\\.url)");
 
     /** The keys that choose a server, or that decide whether another one could pose as it. */
     private static final Set<String> DIRECTING =
             Set.of("url", "urls", "issuer", "directory", "server", "address", "plain", "security", "ca");
 
-    /** A process without stored settings never loads it. */
+    /** Loads the keys lazily, so that a process without stored settings never does. */
     private static final class Loaded {
         static final SettingKeys KEYS = load();
     }

@@ -40,7 +40,7 @@ public record VaultConfig(
         }
     }
 
-    /** It could be the token. */
+    /** Shows only the address, because another value may be the token. */
     @Override
     public String toString() {
         return "Vault[" + address + "]";

@@ -35,10 +35,13 @@ import org.slf4j.LoggerFactory;
 public final class HardwareAgent implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HardwareAgent.class);
 
-    /** The readings are also written this often, by which a dataserver sees that the agent runs. */
+    /** The interval of sensor readings. The file of readings is written this often too, which shows a dataserver that the agent runs. */
     private static final Duration SENSOR_INTERVAL = Duration.ofMinutes(1);
 
-    /** An operator waits for the answer, through calls that have time limits of their own. */
+    /**
+     * The time limit for switching an LED. It is short, because an operator waits for the answer through calls that
+     * have limits of their own.
+     */
     private static final Duration LED_LIMIT = Duration.ofSeconds(6);
 
     /** Management controllers often miss a request, so their last readings count until this many have failed in a row. */
@@ -171,7 +174,7 @@ public final class HardwareAgent implements Closeable {
         }
     }
 
-    /** The caller's text only selects one of the kernel's drives, and never reaches a command line. */
+    /** Switches a drive's locate LED. The caller's text only selects one of the kernel's drives, and never reaches a command line. */
     void setLocateLed(String serial, boolean on) throws IOException, InterruptedException {
         List<Drive> found = sysfs.drives().stream()
                 .filter(one -> !serial.isEmpty() && one.serial().equals(serial))

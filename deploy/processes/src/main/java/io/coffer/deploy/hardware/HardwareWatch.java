@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 public final class HardwareWatch implements HostHardware, Measured {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** The agent writes each minute, after up to three calls of a tool. */
+    /** The age at which the agent's readings count as stale. The agent writes each minute, after up to three calls of a tool. */
     private static final Duration STALE_AFTER = Duration.ofMinutes(10);
 
     private final Supplier<List<DiskStatus>> disks;
@@ -43,13 +43,13 @@ public final class HardwareWatch implements HostHardware, Measured {
     private final Sysfs sysfs;
     private final MetricSet metrics = new MetricSet();
 
-    /** A failed disk keeps its drive, because its path leads to another one after it was unmounted. */
+    /** The drive of each disk. A failed disk keeps its entry, because its path leads to another drive once it is unmounted. */
     private final Map<DiskId, Drive> identified = new ConcurrentHashMap<>();
 
     /** These disks are identified again when they return, perhaps as another device. Guarded by this. */
     private final Set<DiskId> failed = new HashSet<>();
 
-    /** A slow LED occupies at most one of the threads that answer other nodes. */
+    /** Admits one LED request at a time, so that a slow LED occupies at most one of the threads that answer other nodes. */
     private final Semaphore switching = new Semaphore(1);
 
     private volatile HardwareReport report = HardwareReport.NONE;

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Reads the sensors of the local management controller with {@code ipmitool}. */
 final class Ipmitool implements SensorSource {
-    /** The status of a discrete sensor is {@code ok} whatever it reports, so only its words tell a fault. */
+    /** Matches the readings that mean a failure. The status of a discrete sensor is always {@code ok}, so only its text shows a fault. */
     private static final Pattern FAILED = Pattern.compile(
             "(?i)failure detected|ac lost|out-of-range|config(uration)? error|insufficient|transition to (critical|non-recoverable)");
 

@@ -36,7 +36,7 @@ final class LocateSocket implements Closeable {
         void set(String serial, boolean on) throws IOException, InterruptedException;
     }
 
-    /** Listens for the agent's user and group. */
+    /** Opens the socket, to which only the agent's user and group may connect. */
     LocateSocket(Path path) throws IOException {
         Files.deleteIfExists(path);
         listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -72,7 +72,7 @@ final class LocateSocket implements Closeable {
         }
     }
 
-    /** The dataserver's side. */
+    /** Sends a dataserver's request to the agent, and waits for the answer. */
     static void ask(Path path, String serial, boolean on) throws IOException {
         String answer;
         try (SocketChannel agent = limited(SocketChannel.open(StandardProtocolFamily.UNIX))) {

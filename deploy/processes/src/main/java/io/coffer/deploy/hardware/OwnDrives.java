@@ -21,11 +21,14 @@ public final class OwnDrives implements Supplier<DriveReport> {
     private final Optional<String> directory;
     private final Supplier<Map<DiskIdentity, String>> disks;
 
-    /** A disk keeps its first drives while it works, because its path leads to others as soon as it is unmounted. */
+    /**
+     * The drives first found for each working disk. They are kept, because the disk's path leads to other drives as
+     * soon as it is unmounted.
+     */
     private final Map<DiskId, DriveReport.Directory> identified = new ConcurrentHashMap<>();
 
     /**
-     * @param directory the node's own one, absolute and without links; empty in a single-node deployment
+     * @param directory the node's own directory, absolute and without links; empty in a single-node deployment
      * @param disks the paths of the disks that work
      */
     OwnDrives(Sysfs sysfs, Optional<String> directory, Supplier<Map<DiskIdentity, String>> disks) {
@@ -34,14 +37,14 @@ public final class OwnDrives implements Supplier<DriveReport> {
         this.disks = disks;
     }
 
-    /** Answers for a node of a cluster. */
+    /** Serves the drive report of a cluster's node. */
     public static void serve(Peers peers, NodeConfig node, Supplier<Map<DiskIdentity, String>> disks)
             throws IOException {
         DriveReport.serve(
                 peers, new OwnDrives(Sysfs.ofHost(), Optional.of(DirectoryNames.canonical(node.directory())), disks));
     }
 
-    /** Answers for a single-node deployment, whose keys are in the directories of its disks. */
+    /** Serves the drive report of a single-node deployment, whose keys are in the directories of its disks. */
     public static void serve(Peers peers, Supplier<Map<DiskIdentity, String>> disks) {
         DriveReport.serve(peers, new OwnDrives(Sysfs.ofHost(), Optional.empty(), disks));
     }

@@ -141,13 +141,13 @@ final class Redfish implements SensorSource, AutoCloseable {
         return members;
     }
 
-    /** Early controllers of Dell omit the first word of the link's name. */
+    /** Fetches the next page of a collection. Early Dell controllers name its link {@code @odata.nextLink}, without {@code Members}. */
     private JsonNode nextPage(JsonNode page) throws IOException {
         JsonNode next = page.path(page.has("@odata.nextLink") ? "@odata.nextLink" : "Members@odata.nextLink");
         return next.isString() && !next.asString().isEmpty() ? get(next.asString()) : MissingNode.getInstance();
     }
 
-    /** A missing link gives a missing resource. */
+    /** Fetches the resource of a link. The result is a missing node if the link is missing. */
     private JsonNode follow(JsonNode link) throws IOException {
         JsonNode path = link.path("@odata.id");
         return path.isString() ? get(path.asString()) : path;

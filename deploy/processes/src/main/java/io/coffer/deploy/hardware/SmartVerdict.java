@@ -130,7 +130,7 @@ final class SmartVerdict {
     private static Map<String, Long> counts(JsonNode answer) {
         Map<String, Long> counts = new LinkedHashMap<>();
         for (JsonNode row : answer.at("/ata_smart_attributes/table")) {
-            // The text has the count alone at its start, where the raw value may pack others with it.
+            // The raw string begins with the count itself, whereas the raw value may pack several numbers.
             Matcher number = LEADING_NUMBER.matcher(row.at("/raw/string").asString(""));
             for (Attribute known : ATTRIBUTES) {
                 if (row.path("id").asInt(0) == known.id

@@ -50,7 +50,7 @@ final class Smartctl {
         return all;
     }
 
-    /** The cause of an empty reading, as a clause. */
+    /** The reason why no drive was found, as a clause for a message. */
     String explainNoDrives() throws InterruptedException {
         try {
             ask("--scan");

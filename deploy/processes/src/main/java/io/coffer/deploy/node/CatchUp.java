@@ -28,14 +28,14 @@ final class CatchUp {
         this.pending = names.isEmpty() ? Optional.empty() : Optional.of("its roles are starting");
     }
 
-    /** Tells that all roles have registered, which marks their volume members as behind. */
+    /** Records that all roles have registered. Registration marks their volume members as behind, so no earlier check counts. */
     void started() {
         started = true;
     }
 
     /**
-     * The reason why the roles had not caught up at the last look; empty if they have. It does not wait, but begins another look. The map is
-     * fetched because the pushed one may be older than the registration.
+     * The reason why the roles had not caught up at the last check; empty if they have. It does not wait, but begins
+     * another check. That fetches the map, because the pushed one may be older than the registration.
      */
     Optional<String> pending(MetadataClient metadata) {
         if (started && pending.isPresent() && asking.compareAndSet(false, true)) {

@@ -32,10 +32,10 @@ import java.util.function.Consumer;
  * because no admin API serves yet, and it writes no file.
  */
 public final class ClusterMigration {
-    /** Within this time, a leader has heard every node that runs, and has marked the others as down. */
+    /** Within this time, a leader has received a heartbeat from every running node, and has marked the others as down. */
     private static final Duration HEARING = Duration.ofSeconds(15);
 
-    /** Processes that have just been started must replay their logs and elect leaders. */
+    /** The wait for processes that have just been started, which must replay their logs and elect leaders. */
     private static final Duration STARTING = Duration.ofMinutes(1);
 
     private static final Duration PAUSE = Duration.ofMillis(250);

@@ -149,7 +149,7 @@ public final class ClusterRestore {
                 false);
     }
 
-    /** Makes the renewed groups the metaserver's. */
+    /** Installs the keys and the restored metadata groups in the metaserver's directory. */
     public static void install(
             MetaserverConfig config,
             MetadataRestore restore,
@@ -192,7 +192,10 @@ public final class ClusterRestore {
         }
     }
 
-    /** A founding metaserver that finds no key pair of the root account makes one, which would take the place of the one that operators have. */
+    /**
+     * Reads the root key pair from the restored metadata. A founding metaserver that finds no pair generates one, which
+     * would replace the pair that operators have.
+     */
     private static Optional<RootCredentials> rootCredentials(
             RestoredMetadata states, ClusterKey key, SecureRandom random)
             throws RefusedException, GeneralSecurityException {
@@ -211,7 +214,10 @@ public final class ClusterRestore {
         return Optional.empty();
     }
 
-    /** Two sets of metaservers over the same disks would each delete what only the other one knows. */
+    /**
+     * Refuses the restore while a metaserver of the cluster answers. Two sets of metaservers over the same disks would
+     * each delete the data that only the other set knows.
+     */
     private void requireNoMetaserver(ClusterMap map, NodeIdentity identity) throws BackupException {
         Metaservers known = new Metaservers(config.node().metaservers());
         known.follow(() -> map);
@@ -222,7 +228,7 @@ public final class ClusterRestore {
         }
     }
 
-    /** Those of some addresses at which a metaserver of the caller's cluster answers, even under a later authority. */
+    /** Returns the addresses at which a metaserver of the caller's cluster answers, even under a later authority. */
     public static List<HostPort> answering(NodeIdentity caller, List<HostPort> addresses) {
         ClusterTls tls = new ClusterTls(() -> caller);
         Set<HostPort> answering = ConcurrentHashMap.newKeySet();

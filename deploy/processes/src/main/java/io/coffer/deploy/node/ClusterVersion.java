@@ -24,7 +24,10 @@ final class ClusterVersion {
 
     private ClusterVersion() {}
 
-    /** For a gateway or a dataserver. It sends heartbeats while it waits, so that it does not count as lost when the migration ends. */
+    /**
+     * Holds back a gateway or a dataserver. It sends heartbeats while it waits, so that it does not count as lost when
+     * the migration ends.
+     */
     static void await(JoinedNode node, RemoteMetadataClient metadata, RemovedNodeExit removal)
             throws StartException, InterruptedException {
         ClusterIdReply cluster = read(metadata, "can't read the cluster's version: no metaserver answers");
@@ -42,7 +45,7 @@ final class ClusterVersion {
         ProgramVersion.logUnfinishedUpgrade(cluster);
     }
 
-    /** For a metaserver, which has joined its groups and sends heartbeats already. */
+    /** Holds back a metaserver, which has joined its groups and sends heartbeats already. */
     static void await(MetadataClient metadata, String directory) throws StartException, InterruptedException {
         ClusterIdReply cluster = read(metadata, "the metadata groups have no leader");
         if (isOlder(cluster)) {
@@ -54,7 +57,10 @@ final class ClusterVersion {
         return cluster.version() < KnownVersions.SERVED;
     }
 
-    /** A new cluster is at the first version until its founder has raised that and then named it. */
+    /**
+     * Reads the cluster's id and version, and waits until there is an id. A new cluster is at the first version until
+     * its founder has raised the version and then stored the id.
+     */
     private static ClusterIdReply read(MetadataClient metadata, String failure)
             throws StartException, InterruptedException {
         return StartupRetry.until(failure, () -> ask(metadata).filter(reply -> reply.cluster() != null));

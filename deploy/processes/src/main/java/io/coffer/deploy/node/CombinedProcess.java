@@ -38,11 +38,14 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
     /** This file in the dataserver's directory makes the other roles wait until {@code coffer recover} has ended. */
     public static final String AWAITS_RECOVERY = "awaits-recovery";
 
-    /** Requests in flight still need the roles after the gateway, and the metaserver writes its last entries to the data disks. */
+    /**
+     * The order in which the roles stop. The gateway is first, because its requests in flight need the other roles. The
+     * dataserver is last, because the metaserver writes its last entries to the data disks.
+     */
     private static final List<Node.Role> CLOSING_ORDER =
             List.of(Node.Role.GATEWAY, Node.Role.METASERVER, Node.Role.DATASERVER);
 
-    /** A start that hangs on a disk does not notice that it is interrupted. */
+    /** The wait for an aborted start to end. It is limited, because a start that hangs on a disk ignores the interrupt. */
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(30);
 
     private final CombinedConfig config;
@@ -83,13 +86,14 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
     /**
      * Returns when every role that is still in the cluster can serve. If one cannot start, none is left running.
      *
-     * @param onStarted is told the name of each role as soon as that role can serve
+     * @param onStarted is called with the name of each role as soon as that role can serve
      */
     public static CombinedProcess start(
             CombinedConfig config, ProcessEnvironment environment, BiConsumer<String, RoleProcess> onStarted)
             throws StartException, IOException, InterruptedException {
         requireOneCluster(config);
-        // A metaserver that has joined is needed for a majority, so it must not be stopped by the port of another role.
+        // All ports are checked first. A metaserver that has joined is needed for a majority, so a port conflict of
+        // another role must not stop it afterwards.
         Ports.requireFree(config.process().roles().stream()
                 .flatMap(role -> ports(config, role).stream())
                 .toList());
@@ -144,7 +148,8 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
         FileSystem ofDataserver = config.node(Node.Role.DATASERVER).files();
         List<Part> first = List.of();
         if (config.process().roles().contains(Node.Role.DATASERVER) && ofDataserver.exists(AWAITS_RECOVERY)) {
-            // The start of a dataserver ends with its registration, which only the recovered cluster takes.
+            // The dataserver starts alone. Its start ends with its registration, which only the recovered cluster
+            // accepts, so the other roles wait for the recovery.
             first = parts.stream()
                     .filter(part -> part.role == Node.Role.DATASERVER)
                     .toList();
@@ -158,7 +163,7 @@ public final class CombinedProcess implements RoleProcess, ConfiguredDisks {
         local.catchUp().started();
     }
 
-    /** Direct calls have no handshake that would notice a role of another cluster. */
+    /** Refuses roles that belong to different clusters. Direct calls have no handshake that would detect this. */
     private static void requireOneCluster(CombinedConfig config) throws IOException, StartException {
         Map<Node.Role, NodeIdentity> joined = new EnumMap<>(Node.Role.class);
         for (Node.Role role : config.process().roles()) {

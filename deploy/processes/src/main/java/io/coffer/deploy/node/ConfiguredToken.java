@@ -39,7 +39,10 @@ final class ConfiguredToken {
         return GivenFile.text(config.tokenFile(), MAX_BYTES);
     }
 
-    /** A token shows that a cluster exists. A token file that is missing does not, because all metaservers may share one template. */
+    /**
+     * Refuses to found a cluster if a join token is configured, which shows that one exists. A missing token file is
+     * only a warning, because all metaservers may share one template.
+     */
     static void refuseFounding(NodeConfig config) throws IOException, StartException {
         try {
             if (!text(config).isBlank()) {
@@ -68,7 +71,10 @@ final class ConfiguredToken {
         LOG.warn("{}", conflict);
     }
 
-    /** The token of a node that has joined is of a former authority after a renewal, so it is foreign only if a metaserver shows that. */
+    /**
+     * Whether the configured token belongs to another cluster. After a renewal, a joined node's token is of a former
+     * authority, so it counts as foreign only if a metaserver's certificate proves that.
+     */
     static boolean isForeign(NodeConfig config, NodeIdentity identity) {
         return ofAnotherAuthority(config, identity)
                 .filter(token -> AuthorityProbe.at(config.metaservers()).values().stream()

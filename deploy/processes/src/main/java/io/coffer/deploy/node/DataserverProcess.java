@@ -60,13 +60,13 @@ import org.slf4j.LoggerFactory;
 public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
     private static final Logger LOG = LoggerFactory.getLogger(DataserverProcess.class);
 
-    /** Writes and reads under way may take so long to end. */
+    /** The time that reads and writes in flight get to finish when the process stops. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
     /** If all hosts stop at once, the metaservers need about this long to bring the backup on the disks up to date. */
     private static final Duration AWAITING_BACKUP = Duration.ofSeconds(3);
 
-    /** Connections to health and metrics. */
+    /** The limit of connections to the endpoint for health checks and metrics. */
     private static final int MAX_CONNECTIONS = 64;
 
     private final CloseStack resources = new CloseStack();
@@ -75,7 +75,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
     private final DataServer data;
     private final Supplier<ClusterMap> map;
 
-    /** The path without links of each configured one, since a disk that has failed may hang when it is asked again. */
+    /** The canonical form of each configured path. It is cached, because resolving links on a failed disk may hang. */
     private final Map<String, String> canonical = new ConcurrentHashMap<>();
 
     private DataserverProcess(DataserverConfig config, ProcessEnvironment environment)
@@ -196,7 +196,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
                 canonical.put(disk, paths.getLast());
             }
         }
-        // A recovery takes no command, so an adoption would keep all disks from it.
+        // A recovery accepts no commands, so waiting for an adoption would keep every disk out of the recovery.
         ClusterMap known = adopt(role.adoption(joinedRecovery ? List.of() : paths, self));
         DataServer data = role.open(
                 new DataserverRole.Disks(paths, known, false, path -> newClass(config, path)),
@@ -247,7 +247,7 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
         data.noteRefused(causes);
     }
 
-    /** Returns the map that says which disks are this node's, and where they were. */
+    /** Adopts moved disks, and returns the cluster map, which shows this node's disks and their last paths. */
     private static ClusterMap adopt(DiskAdoption adoption) throws StartException, InterruptedException {
         return StartupRetry.until("can't read the cluster map: no metaserver answers", () -> {
             try {
@@ -274,7 +274,10 @@ public final class DataserverProcess implements RoleProcess, ConfiguredDisks {
         });
     }
 
-    /** It waits without a limit: during a restore, which lists its disks and may take hours, nobody takes registrations. */
+    /**
+     * Registers the dataserver, and waits without a limit. No registration is accepted during a restore, which lists
+     * the disks and may take hours.
+     */
     private static void register(NodeRegistration registration, Node self) throws StartException, InterruptedException {
         StartupRetry.indefinitely(
                 "not registered yet: no metaserver answers, or the metadata are being restored", () -> {

@@ -50,7 +50,7 @@ public final class DataserverVoice implements AutoCloseable {
         }
     }
 
-    /** Takes the path from one of the node's failed disks, as the admin API does for a disk that an operator declares lost. */
+    /** Declares one of the node's failed disks lost by clearing its path on the cluster map, as the admin API does for an operator. */
     public void declareLost(DiskId id) throws IOException, InterruptedException {
         Disk disk = map().disks().get(id);
         if (disk == null || disk.state() != Disk.State.FAILED) {

@@ -46,7 +46,7 @@ final class DriverWork implements RenewalDriver.Work {
     private final TimedCalls<MetadataUnavailableException> calls;
     private final Set<NodeId> waking = ConcurrentHashMap.newKeySet();
 
-    /** @param address the one at which other nodes call this metaserver */
+    /** @param address the address at which other nodes call this metaserver */
     record Dependencies(
             JoinedNode node,
             String address,

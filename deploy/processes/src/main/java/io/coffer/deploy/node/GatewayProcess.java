@@ -64,7 +64,10 @@ public final class GatewayProcess implements RoleProcess {
 
     private static final long LONGEST_PAUSE_SECONDS = 120;
 
-    /** Longer than an election, during which requests only wait. */
+    /**
+     * The time without contact to the metaservers after which the gateway reports the loss. It is longer than an election,
+     * during which requests only wait.
+     */
     private static final Duration LOST_CONTACT = Duration.ofSeconds(8);
 
     /** The last part of a {@code RuntimeDirectory} in the units. */
@@ -117,8 +120,8 @@ public final class GatewayProcess implements RoleProcess {
                     null,
                     config.readFiles() ? ChunkClientOptions.DEFAULT.readingFiles() : ChunkClientOptions.DEFAULT));
             String policy = StartupRetry.until("no metaserver answers", new DefaultPolicy(metadata)::read);
-            // Without the map it would count as the only gateway, and rewrap the master keys with a key that the others
-            // lack.
+            // Without the map, this gateway would count as the only one, and rewrap the master keys with a key that the
+            // others lack.
             StartupRetry.until(
                     "no metaserver answers", () -> Optional.of(map.get()).filter(now -> now.revision() > 0));
             LiveClusterKey key = new LiveClusterKey(intactKey(node, metadata));
@@ -200,7 +203,10 @@ public final class GatewayProcess implements RoleProcess {
         return new File(config.tls().certificate()).getCanonicalFile().equals(own.getCanonicalFile());
     }
 
-    /** The node's certificate changes with a renewal, so no client may see it. The leader issues the one for clients when the gateway is on the map. */
+    /**
+     * Waits for the certificate for clients, which the leader issues once the gateway is on the map. Clients must not
+     * see the node's own certificate, because it changes with a renewal.
+     */
     private static void awaitCertificate(IssuedCertificates issued, SystemGroup group, Node self)
             throws StartException, InterruptedException {
         StartupRetry.Attempt<Boolean> attempt = () -> {
@@ -227,7 +233,10 @@ public final class GatewayProcess implements RoleProcess {
                         node.identity().node(), RealFileSystem.at(path), LocalNetwork.SYSTEM, Ticker.SYSTEM));
     }
 
-    /** A gateway that shares its process never gives up, because the hosts that have yet to join need the other roles. */
+    /**
+     * Waits until the cluster has volumes. A gateway that shares its process never gives up, because the hosts that
+     * have yet to join need the other roles.
+     */
     private static void awaitVolumes(Supplier<ClusterMap> map, boolean sharesProcess)
             throws StartException, InterruptedException {
         String failure = "there are no volumes to write to: too few dataservers are there";
@@ -243,7 +252,10 @@ public final class GatewayProcess implements RoleProcess {
         }
     }
 
-    /** A gateway that shares its process never gives up, because its failure would also end a metaserver and a dataserver that the cluster needs. */
+    /**
+     * Applies the declared state. A gateway that shares its process never gives up, because its failure would also end
+     * a metaserver and a dataserver that the cluster needs.
+     */
     private static void apply(
             DeclaredStart declared, RoleContext context, GatewayRole role, LiveClusterKey key, boolean sharesProcess)
             throws StartException, InterruptedException {
@@ -302,7 +314,10 @@ public final class GatewayProcess implements RoleProcess {
         resources.close();
     }
 
-    /** A gateway with a damaged key would seal new secrets, and that of the root account, so that no other node opens them. */
+    /**
+     * Returns the verified cluster key. With a damaged key, the gateway would seal new secrets, including the root
+     * account's, so that no other node could open them.
+     */
     private static ClusterKey intactKey(JoinedNode node, RemoteMetadataClient metadata)
             throws StartException, InterruptedException {
         KeyChecks checks = StartupRetry.until("no metaserver answers", () -> {

@@ -58,7 +58,7 @@ public final class JoinedNode implements AutoCloseable {
     public static final String LOCK = "lock";
     static final String KEYS = RootCredentials.KEYS;
 
-    /** How long a start goes on asking metaservers that don't answer: a whole cluster may be starting. */
+    /** How long a start retries metaservers that do not answer, because the whole cluster may be starting. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -94,7 +94,7 @@ public final class JoinedNode implements AutoCloseable {
         this.tls = renewal.tls().refusing(node -> metaservers.isRemoved(node) || stored.wasRemoved(node));
     }
 
-    /** Says who a process is that isn't a node yet. */
+    /** Supplies the identity of the process, and creates one if the process is not a node yet. */
     @FunctionalInterface
     interface Entry {
         NodeIdentity enter(FileSystem keys) throws IOException, StartException, InterruptedException;
@@ -106,7 +106,8 @@ public final class JoinedNode implements AutoCloseable {
             throws StartException, InterruptedException {
         WallClock clock = environment.clock();
         return open(config, hosts, environment, random, keys -> {
-            // A metaserver may have what renews an expired certificate, which shows when its store is open.
+            // A metaserver may hold the authority that renews its expired certificate, which is known only once its
+            // store is open.
             Optional<NodeIdentity> joined = role == Node.Role.METASERVER
                     ? NodeIdentity.load(keys)
                     : new JoinClient(keys, clock, Ticker.SYSTEM, random, PAUSE).joined();
@@ -153,8 +154,8 @@ public final class JoinedNode implements AutoCloseable {
     }
 
     /**
-     * Renews the certificate, if others don't trust it any more, by what a metaserver has in its own store; with the token if that has no
-     * authority.
+     * Renews a certificate that other nodes no longer trust, with the authority from the metaserver's own store. If the
+     * store has no authority, an expired certificate is replaced by joining with the token.
      */
     void renewBy(Optional<CertificateAuthority> authority, SecureRandom random)
             throws StartException, IOException, InterruptedException {
@@ -171,7 +172,7 @@ public final class JoinedNode implements AutoCloseable {
         }
     }
 
-    /** Opens the directory, and enters the cluster in the way given. */
+    /** Opens the node's directory, and gets the node's identity from {@code entry}. */
     static JoinedNode open(
             NodeConfig config, List<String> hosts, ProcessEnvironment environment, SecureRandom random, Entry entry)
             throws StartException, InterruptedException {
@@ -228,7 +229,7 @@ public final class JoinedNode implements AutoCloseable {
         try {
             lock.close();
         } catch (IOException e) {
-            // The process ends, and the lock with it.
+            // The process is about to end, which releases the lock.
         }
     }
 
@@ -237,7 +238,10 @@ public final class JoinedNode implements AutoCloseable {
         return clock;
     }
 
-    /** From now on the certificate is renewed at the metaservers of this map, too, and the nodes that it tells of as removed are refused. Once. */
+    /**
+     * Follows the cluster map: the certificate is also renewed at the map's metaservers, and nodes that it lists as
+     * removed are refused. Call it only once.
+     */
     void follow(ClusterMapWatch watch) {
         metaservers.follow(watch::current);
         watch.listen(_ -> mapChanged.raise());
@@ -246,7 +250,7 @@ public final class JoinedNode implements AutoCloseable {
         renewal.start();
     }
 
-    /** Is raised for each new map of {@link #follow}. */
+    /** The signal that is raised for each new map after {@link #follow}. */
     Signal mapChanged() {
         return mapChanged;
     }
@@ -374,7 +378,7 @@ public final class JoinedNode implements AutoCloseable {
                 renewals());
     }
 
-    /** The metaservers to begin with. */
+    /** The addresses of the metaservers to contact first. */
     List<String> contacts() {
         return seedAddresses().stream().map(HostPort::toString).toList();
     }
@@ -383,7 +387,7 @@ public final class JoinedNode implements AutoCloseable {
         return stored.after(config.metaservers());
     }
 
-    /** As it puts itself on the map. */
+    /** The entry with which this node registers on the cluster map. */
     Node node(String address, String peerAddress) {
         NodeIdentity identity = identity();
         return new Node(

@@ -66,7 +66,7 @@ public final class LocalRoles {
     private record Dataserver(JoinedNode node, NodeId id, ChunkStore chunks) {}
 
     /**
-     * @param roles those of the process, of which the first invites the others; may be empty if there is only one
+     * @param roles the roles of the process, of which the first invites the others; may be empty if there is only one
      * @param gatewayKeys the key directory of the process's gateway, if it has one
      */
     LocalRoles(List<Node.Role> roles, CatchUp catchUp, List<FileSystem> gatewayKeys, TrustFile trustFile) {
@@ -106,14 +106,14 @@ public final class LocalRoles {
         return roles.size() > 1;
     }
 
-    /** Tells that a role reaches the metadata, so that it can create tokens. */
+    /** Records that a role has reached the metadata. If it is the first role, it can now create tokens for the others. */
     void joined(JoinedNode node, MetadataClient metadata) {
         if (roles.indexOf(node.identity().role()) == 0) {
             sponsor.complete(new Sponsor(node, metadata));
         }
     }
 
-    /** Tells that a role was removed from the cluster, so that no other waits for its invitation. */
+    /** Records that a role was removed from the cluster, so that no other role waits for its invitation. */
     void removed(Node.Role role) {
         if (roles.indexOf(role) == 0) {
             sponsor.completeExceptionally(
@@ -181,13 +181,13 @@ public final class LocalRoles {
         }
     }
 
-    /** Takes direct calls until the result is closed. */
+    /** Routes calls directly to this metaserver until the result is closed. */
     AutoCloseable offer(MetaServer meta) {
         metaserver.complete(meta);
         return () -> metaserverClosed = true;
     }
 
-    /** Takes direct calls until the result is closed. */
+    /** Routes calls directly to this chunk store until the result is closed. */
     AutoCloseable offer(JoinedNode node, ChunkStore chunks) {
         dataserver = new Dataserver(node, node.identity().node(), chunks);
         return () -> dataserver = null;
@@ -209,7 +209,7 @@ public final class LocalRoles {
         return heartbeats;
     }
 
-    /** All chunk stores. A removed caller is left to the network, which refuses it. */
+    /** The chunk stores, with the one in this process called directly. A removed caller goes over the network, where it is refused. */
     ChunkStores chunkStores(NodeId caller, ChunkStores remote) {
         return id -> {
             Dataserver own = dataserver;
@@ -219,7 +219,7 @@ public final class LocalRoles {
         };
     }
 
-    /** All metadata groups. A caller that was told to end is left to its own client, which refuses it. */
+    /** A metadata client that calls this process's metaserver directly. A removed caller gets its remote client, which refuses it. */
     MetadataClient metadata(NodeIdentity caller, RemovedNodeExit removal, MetadataClient remote) {
         if (!hasMetaserver()) {
             return remote;

@@ -192,7 +192,10 @@ public final class MetaserverProcess implements RoleProcess {
         return new MetaserverProcess(config, environment);
     }
 
-    /** A metaserver that a recovery has set aside has no certificate, and must not found another cluster. */
+    /**
+     * Refuses a start after an interrupted recovery. A metaserver whose metadata were set aside has no certificate, and
+     * must not found another cluster.
+     */
     static void refuseAmidRecovery(NodeConfig node) throws IOException, StartException {
         FileSystem directory = node.files();
         if (directory.exists("")
@@ -223,8 +226,9 @@ public final class MetaserverProcess implements RoleProcess {
     }
 
     /**
-     * Asks the others before it serves. Former metaservers that come back after a restore could elect a leader among themselves and serve the former
-     * metadata, and their heartbeats would never reach a server that knows better.
+     * Asks the other metaservers whether this one is still a member, before it serves. Former metaservers that come
+     * back after a restore could elect a leader among themselves and serve the former metadata, and their heartbeats
+     * would never reach a server of the restored cluster.
      */
     private void requireStillMember(JoinedNode node, MetaServer meta, List<HostPort> contacts) throws StartException {
         NodeId self = node.identity().node();
@@ -250,7 +254,7 @@ public final class MetaserverProcess implements RoleProcess {
         }
     }
 
-    /** How nodes get their certificates, at any metaserver. */
+    /** The services through which nodes get their certificates. Every metaserver offers them. */
     private static List<BindableService> admission(NodeAdmission admission, RenewalsService renewals) {
         return List.of(new JoinService(admission, Ticker.SYSTEM), new CertificatesService(admission), renewals);
     }
@@ -259,7 +263,10 @@ public final class MetaserverProcess implements RoleProcess {
         return new FirstMetaserver(keys, CertificateAuthority.NODE_LIFE, clock, random);
     }
 
-    /** The others look for it where it was: Raft keeps the addresses of members for as long as they are members. */
+    /**
+     * Refuses a changed Raft address. Raft keeps a member's address for as long as it is a member, so the others would
+     * still call the old one.
+     */
     private static void checkRaftAddress(MetaServer meta, NodeId self, String raft) throws StartException {
         Optional<String> known = meta.storedMap()
                 .map(map -> map.nodes().get(self))
@@ -279,7 +286,7 @@ public final class MetaserverProcess implements RoleProcess {
         }
     }
 
-    /** A server that has not stored the authority accepts any key. */
+    /** Whether the key opens the stored certificate authority. A server that has not stored the authority accepts any key. */
     private static boolean opensAuthority(MetaServer meta, ClusterKey key, SecureRandom random) {
         try {
             var _ = storedAuthority(meta, key, random);
@@ -414,7 +421,7 @@ public final class MetaserverProcess implements RoleProcess {
         return builder;
     }
 
-    /** The root account's key pair if it was made just now, to be shown this once. */
+    /** The root account's key pair if this start has generated it, so that it is shown once. */
     public Optional<RootCredentials> madeCredentials() {
         return made;
     }

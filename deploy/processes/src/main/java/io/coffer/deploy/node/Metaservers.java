@@ -17,7 +17,7 @@ final class Metaservers {
         this.configured = List.copyOf(configured);
     }
 
-    /** @param map the map as it is known; asked now and then */
+    /** @param map supplies the latest known cluster map whenever it is needed */
     void follow(Supplier<ClusterMap> map) {
         this.map = map;
     }
@@ -42,7 +42,7 @@ final class Metaservers {
         return map.get().removed().containsKey(node);
     }
 
-    /** The map may name anything; who registered it is to blame. */
+    /** Parses an address from the map. An invalid one is skipped, because the map holds whatever a node has registered. */
     private static Stream<HostPort> parse(String address) {
         try {
             return Stream.of(HostPort.parse(address));

@@ -12,11 +12,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Registers a running dataserver again when the cluster map doesn't have it as it is, which happens when the metadata were restored from a backup. */
+/**
+ * Registers a running dataserver again when its entry on the cluster map is missing or outdated, which happens after
+ * the metadata are restored from a backup.
+ */
 final class Presence {
     private static final Logger LOG = LoggerFactory.getLogger(Presence.class);
 
-    /** Each new map causes a check, so this is only a fallback. */
+    /** The interval of periodic checks. Each new map causes a check, so this is only a fallback. */
     private static final Duration LOOKS = Duration.ofMinutes(1);
 
     private final Node self;

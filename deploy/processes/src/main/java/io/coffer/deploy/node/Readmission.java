@@ -60,7 +60,10 @@ public record Readmission(NodeConfig config, WallClock clock, Consumer<String> o
                         });
     }
 
-    /** An intruder could write to them after the others had stopped trusting this node, so the others fill it again. */
+    /**
+     * Moves a metaserver's metadata aside, so that the other metaservers fill it again. An intruder could have written
+     * to them after the cluster had stopped trusting this node.
+     */
     private void setMetadataAside() throws IOException {
         FileSystem directory = config.files();
         if (MetadataRestore.isInUse(directory.subdirectory(MetaserverProcess.META))) {

@@ -23,7 +23,7 @@ final class Registration {
                 if (e.refusal() != Refusal.REQUEST_TOO_OLD) {
                     throw new StartException("the cluster refuses this process: " + e.getMessage(), e);
                 }
-                // A refusal as too old carries the groups' time, so the next attempt has it.
+                // A refusal as too old carries the metadata groups' time, which the next attempt then uses.
                 return Optional.empty();
             } catch (MetadataUnavailableException e) {
                 return Optional.empty();

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Destroys the keys and metadata of a process whose host has left its cluster in order. Used by one thread, after the roles have stopped.
+ * Destroys the keys and metadata of a process whose host has left its cluster in an orderly way. Used by one thread, after the roles have stopped.
  *
  * <p>A refusal is no reason to destroy anything, because a node that a restore has left out may have the last key or the newest metadata. The
  * only reason is a command that the cluster has committed for this very node. It is noted in the file {@link #MARK}, and the node's identity goes
@@ -46,7 +46,7 @@ public final class RemovedHost {
     /** The directories with keys or metadata, besides those of former metaservers. The operator's own files in a node's directory stay. */
     private static final List<String> SECRET = List.of(JoinedNode.KEYS, MetaserverProcess.META, "recovery");
 
-    /** A role that heard of its removal while it started may still be closing. */
+    /** The wait for a directory's lock. A role that learned of its removal during its start may still be closing. */
     private static final Duration LOCK_PATIENCE = Duration.ofSeconds(30);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -64,7 +64,7 @@ public final class RemovedHost {
         return identity.isEmpty() || isMarked(directory, identity.get().node());
     }
 
-    /** Whether the directory has the cluster's word that this node was removed in order. */
+    /** Whether the directory has the marker that the cluster has removed this node in an orderly way. */
     public static boolean isMarked(FileSystem directory, NodeId node) throws IOException {
         return directory.exists(MARK) && Arrays.equals(directory.readSmall(MARK, MAX_MARK_BYTES), mark(node));
     }
@@ -74,7 +74,8 @@ public final class RemovedHost {
     }
 
     /**
-     * Destroys the keys of those nodes that the cluster has removed in order, and tells the cluster if no others are left. A failure is logged.
+     * Destroys the keys of those nodes that the cluster has removed in an orderly way, and reports to the cluster if the host has no other
+     * keys left. A failure is logged.
      *
      * @param nodes all roles that the process can have, in the order of their start
      * @param disks the paths of the dataserver's disks
@@ -95,7 +96,8 @@ public final class RemovedHost {
                 destroyAllButIdentity(leaver);
                 destroySeeds(leaver.identity.node(), disks);
             }
-            // A process cannot start without the identity of its first role, while another role has one.
+            // The first role's identity goes last, because a process cannot start without it while another role still
+            // has one.
             for (Leaver leaver : leavers.reversed()) {
                 leaver.config.keys().destroy(NodeIdentity.FILE);
                 LOG.info("the keys and metadata in {} are destroyed", leaver.config.directory());
@@ -180,7 +182,10 @@ public final class RemovedHost {
         }
     }
 
-    /** A host that was down during its removal still has seeds, with which a replaced recovery key could begin a recovery. */
+    /**
+     * Destroys the seeds on the data disks. A host that was down during its removal still has them, and with them a
+     * replaced recovery key could begin a recovery.
+     */
     private static void destroySeeds(NodeId node, List<String> disks) {
         Set<String> hanging = DirectoryProbe.hangingForCommand(disks);
         for (String path : disks) {

@@ -9,8 +9,9 @@ import org.slf4j.LoggerFactory;
 /** Ends this process when its node is removed from the cluster, with an exit code that tells a supervisor not to restart it. Thread-safe. */
 public final class RemovedNodeExit {
     /**
-     * The exit code, which docs/reference/setup.md#join-tokens and the units of systemd name: "permission denied" in sysexits.h. No JVM ends with it by
-     * itself; 3, for one, means that it ran out of memory and has to be started again.
+     * The exit code, which is "permission denied" in sysexits.h. The systemd units and
+     * docs/reference/setup.md#join-tokens name it. The JVM never exits with it by itself, unlike 3, which means that it
+     * ran out of memory and must be restarted.
      */
     public static final int EXIT_CODE = 77;
 
@@ -31,7 +32,10 @@ public final class RemovedNodeExit {
         this.end = end;
     }
 
-    /** Tells of the removal if it is the cause of a failed start, which may hear of it before the first heartbeat does. */
+    /**
+     * Stops the process if the node's removal caused this failed start, which may happen before the first heartbeat
+     * reports the removal. Returns whether the node is known to be removed.
+     */
     public boolean stopIfCauseOf(Throwable failure) {
         if (failure.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.NODE_REMOVED) {
             stop(refused.detail());
@@ -39,11 +43,11 @@ public final class RemovedNodeExit {
         return isTold();
     }
 
-    /** Returns at once; also a start that isn't done yet ends. */
+    /** Begins to stop the process, even if it is still starting, and returns at once. */
     public void stop(String why) {
         if (told.compareAndSet(false, true)) {
             LOG.error("{}: {} is stopping", why, subject);
-            // Not on the caller's thread, which the end may have to stop.
+            // This needs its own thread, because the shutdown may have to stop the caller's thread.
             Thread.ofPlatform().name("dismissal").start(end);
         }
     }

@@ -24,12 +24,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class RootAccountKey {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** Roles that start together store the same pair. All but one are refused, and find it at their next attempt. */
+    /** The limit of attempts. Roles that start together store the same pair; all but one are refused, and find it at their next attempt. */
     private static final int ATTEMPTS = 3;
 
     private RootAccountKey() {}
 
-    /** Makes the pair in the environment the root account's own; without one, those that there are stay. */
+    /** Makes the pair in the environment the root account's key. If the environment has none, the existing keys stay. */
     static void ensure(Gateway gateway, MetadataClient metadata, Map<String, String> environment)
             throws StartException, InterruptedException {
         Optional<RootCredentials> given = RootCredentials.own(environment);

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /** Repeats a step of the start that depends on other processes until it succeeds. */
 final class StartupRetry {
-    /** A whole cluster may be starting on busy machines. */
+    /** The limit for one step. It is long, because a whole cluster may be starting on busy machines. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration PAUSE = Duration.ofMillis(100);

@@ -54,7 +54,10 @@ public final class StoredMetaservers {
         return List.of();
     }
 
-    /** Answers until the first map has come, which must not come from the former metaservers of a recovered cluster. */
+    /**
+     * Whether the stored list has the node as removed. It applies only until the first map arrives, and keeps that map
+     * from coming from the former metaservers of a recovered cluster.
+     */
     boolean wasRemoved(NodeId node) {
         return revision == 0 && removed.contains(node);
     }

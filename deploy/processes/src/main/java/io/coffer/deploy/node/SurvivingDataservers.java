@@ -56,7 +56,7 @@ public final class SurvivingDataservers implements AutoCloseable {
     private final RemoteChunkStores stores;
     private final Set<NodeId> surveyed = ConcurrentHashMap.newKeySet();
 
-    /** @param services further ones for the same port; only that for joining accepts callers without a certificate */
+    /** @param services further services for the same port; only the join service accepts callers without a certificate */
     public SurvivingDataservers(
             ClusterIdReply cluster,
             ClusterMap map,
@@ -85,7 +85,7 @@ public final class SurvivingDataservers implements AutoCloseable {
                 ChunkClientOptions.DEFAULT);
     }
 
-    /** Returns when all are surveyed, or when none of the missing ones has come for as long as {@code patience}. */
+    /** Returns when all dataservers are surveyed, or when no missing one has appeared within {@code patience}. */
     void survey(DiskSurvey survey, Duration patience) throws InterruptedException {
         long lastNews = System.nanoTime();
         List<Node> announced = List.of();
@@ -132,7 +132,7 @@ public final class SurvivingDataservers implements AutoCloseable {
         return present;
     }
 
-    /** Whether a dataserver's host has run the line of a recovery. */
+    /** Whether a dataserver waits for the recovery, because its host has run the recovery's join line. */
     public boolean hasJoined(Node node) {
         return rollCall.hasJoined(node.id());
     }

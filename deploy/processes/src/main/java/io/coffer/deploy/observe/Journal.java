@@ -17,7 +17,10 @@ public final class Journal {
     private static final int INFORMATION = 6;
     private static final int DEBUG = 7;
 
-    /** The journal breaks a line at 48 KiB, and would read a priority from the beginning of the rest, which may be a client's text. */
+    /**
+     * The length at which lines are broken. The journal breaks a line at 48 KiB itself, and would read a priority from
+     * the start of the remainder, which may be a client's text.
+     */
     static final int MAX_LINE_BYTES = 47 << 10;
 
     static final boolean HAS_STANDARD_ERROR = isStream(System.getenv("JOURNAL_STREAM"), Path.of("/proc/self/fd/2"));
@@ -33,7 +36,10 @@ public final class Journal {
                         : line);
     }
 
-    /** Children inherit the variable even if their output is redirected, so its device and inode are compared with those of the file. */
+    /**
+     * Whether the file is the journal stream that the variable names. Children inherit the variable even if their
+     * output is redirected, so device and inode are compared.
+     */
     static boolean isStream(@Nullable String variable, Path file) {
         if (variable == null) {
             return false;
@@ -55,7 +61,10 @@ public final class Journal {
         };
     }
 
-    /** Puts the priority before everything that the journal takes for a line. It reads only the first one, so no text can forge another. */
+    /**
+     * Puts the priority before everything that the journal takes for a line. The journal reads only a line's first
+     * prefix, so no text can forge another priority.
+     */
     static byte[] marked(int priority, byte[] entry) {
         byte[] prefix = ("<" + priority + ">").getBytes(StandardCharsets.US_ASCII);
         ByteArrayOutputStream lines = new ByteArrayOutputStream(entry.length + prefix.length);

@@ -27,7 +27,7 @@ final class LogLevels {
     private static final int MAX_CHANGES = 64;
     private static final Pattern NAME = Pattern.compile("[\\w$]+(\\.[\\w$]+)*");
 
-    /** The roles of one process share their loggers. */
+    /** The instance for this process, whose roles share their loggers. */
     static final LogLevels PROCESS = new LogLevels((LoggerContext) LoggerFactory.getILoggerFactory());
 
     private final LoggerContext context;

@@ -63,7 +63,7 @@ public final class Metrics implements AutoCloseable {
         exported.include(server, "endpoint", name);
     }
 
-    /** Tells where the metrics of the other nodes in this process are. */
+    /** Sets the function that finds the metrics of the other nodes in this process. */
     public void findNeighboursBy(Function<NodeId, Optional<Metrics>> finder) {
         neighbours = finder;
     }

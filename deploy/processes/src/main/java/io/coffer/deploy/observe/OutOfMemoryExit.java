@@ -20,7 +20,7 @@ final class OutOfMemoryExit extends TurboFilter {
     /** The status with which the JVM's own flag ends the process. */
     private static final int EXIT_CODE = 3;
 
-    /** A chain of causes can be a circle. */
+    /** The limit of causes that are examined, because a chain of causes can be cyclic. */
     private static final int MAX_CAUSES = 16;
 
     private OutOfMemoryExit() {}

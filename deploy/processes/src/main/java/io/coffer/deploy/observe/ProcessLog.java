@@ -5,13 +5,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/** Sends to a server's log what would reach standard error in a format of its own. */
+/** Redirects to the server's log the output that would otherwise reach standard error in another format. */
 public final class ProcessLog {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessLog.class);
 
     private ProcessLog() {}
 
-    /** Tells the limits that the launcher has chosen. */
+    /** Logs the limits that the launcher has chosen. */
     public static void logResources() {
         LOG.info(
                 "memory budget {} MiB ({} overrides it), heap up to {} MiB, {} processors",
@@ -21,7 +21,7 @@ public final class ProcessLog {
                 Runtime.getRuntime().availableProcessors());
     }
 
-    /** From here on the log has what libraries say to the JDK's logging, and exceptions that end a thread. Running out of memory ends the process. */
+    /** Sends the JDK's logging and uncaught exceptions to the server's log from now on, and makes running out of memory end the process. */
     public static void takeOver() {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();

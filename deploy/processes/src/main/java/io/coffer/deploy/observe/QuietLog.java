@@ -25,7 +25,10 @@ public final class QuietLog implements AutoCloseable {
         return log;
     }
 
-    /** For a command that waits for other hosts. It reports them itself, so their failed calls are left out too. */
+    /**
+     * Quiets the log for a command that waits for other hosts. The command reports on them itself, so failed calls to
+     * them are left out too.
+     */
     public static QuietLog ofWaiting() {
         QuietLog log = ofStart(true);
         if (!log.quiet.isEmpty()) {

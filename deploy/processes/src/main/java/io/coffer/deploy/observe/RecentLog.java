@@ -9,7 +9,7 @@ import java.util.Deque;
 
 /** Keeps the last entries of the log in memory, as they were written, for the support bundle. Thread-safe. */
 final class RecentLog {
-    /** Some thousand lines. */
+    /** The limit of kept characters, which is a few thousand lines. */
     private static final int MAX_CHARS = 512 << 10;
 
     static final RecentLog PROCESS = new RecentLog();

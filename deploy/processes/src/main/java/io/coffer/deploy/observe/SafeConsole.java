@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the process's log. Messages and exceptions of any origin may hold a client's text, such as the key of an object, so all of them are
- * cut, lose what looks like a credential, and get escapes for control characters. The output may be a file on a drive that hangs, so a
- * platform thread writes for the {@linkplain SharedThreads shared threads}.
+ * Writes the process's log. Messages and exceptions of any origin may hold a client's text, such as the key of an object, so all of them
+ * are truncated, stripped of anything that resembles a credential, and have their control characters escaped. The output may be a file on a
+ * drive that hangs, so a platform thread writes for the {@linkplain SharedThreads shared threads}.
  */
 public final class SafeConsole extends ConsoleAppender<ILoggingEvent> {
     private static final int MAX_CHARS = 8192;
@@ -80,7 +80,10 @@ public final class SafeConsole extends ConsoleAppender<ILoggingEvent> {
         ScopedValue.where(PRIORITY, Journal.priority(event.getLevel())).run(() -> super.append(event));
     }
 
-    /** The caller waits for its line, which may be the last of the process, but not for an output that has stalled. */
+    /**
+     * Passes an event to the writing thread. The caller waits for its line, which may be the last of the process, but
+     * not for an output that has stalled.
+     */
     private void handOver(ILoggingEvent event) {
         event.prepareForDeferredProcessing();
         try {

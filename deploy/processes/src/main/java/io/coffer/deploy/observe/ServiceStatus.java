@@ -23,13 +23,16 @@ public final class ServiceStatus {
 
     private static final Duration PERIOD = Duration.ofSeconds(2);
 
-    /** It is renewed in every period. A recovery may take any time, and killing it would only make it begin again. */
+    /**
+     * The extension of systemd's start timeout, which is renewed in every period. A recovery may take any time, and
+     * killing it would only make it begin again.
+     */
     private static final Duration EXTENSION = Duration.ofSeconds(90);
 
     private final Consumer<String> systemd;
     private final Ticker ticker;
 
-    /** Oldest first. */
+    /** The open waits, oldest first. */
     private final List<Wait> waits = new ArrayList<>();
 
     private boolean starting = true;

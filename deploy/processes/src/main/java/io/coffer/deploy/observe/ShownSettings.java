@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Prints the effective configuration without its secrets. They are recognised by the words in their keys, so that new settings are covered too. */
 public final class ShownSettings {
-    /** The addresses of webhooks and the arguments of commands often contain secrets. */
+    /** Matches the keys whose values are hidden. The addresses of webhooks and the arguments of commands often contain secrets. */
     private static final Pattern SECRET =
             Pattern.compile("(token|secret|password|passphrase|credentials?|hmac|key|tracing\\.headers)$|hook|command");
 
@@ -36,7 +36,7 @@ public final class ShownSettings {
         return text.toString();
     }
 
-    /** @param digest tells values apart that are not shown whole */
+    /** @param digest hashes a value that is not shown in full, so that it can still be compared */
     public static NodeSettings report(
             String role, Record configuration, GivenKeys given, UnaryOperator<String> digest) {
         List<NodeSettings.Value> values = new ArrayList<>();

@@ -19,7 +19,7 @@ import javax.net.ssl.X509TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The traces of a process, if its configuration wants them, until it is closed. */
+/** Sends the traces of a process to a collector until it is closed, if tracing is configured. */
 public final class TraceSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TraceSender.class);
     private static final int MAX_HEADER_BYTES = 16 << 10;
@@ -31,10 +31,10 @@ public final class TraceSender implements AutoCloseable {
     }
 
     /**
-     * Traces from here on, or does nothing.
+     * Starts tracing, or does nothing if no collector is configured.
      *
      * @param service the kind of this process
-     * @param instance which one
+     * @param instance the name of this process among those of its kind
      * @throws StartException if a file that the configuration names cannot be used
      */
     public static TraceSender start(TracingConfig config, String service, String instance) throws StartException {

@@ -32,7 +32,7 @@ public final class AuditDestinations {
     public static final String DIRECTORY = "audit";
     private static final int MAX_TOKEN_BYTES = 16 << 10;
 
-    /** A webhook's response is ignored, but some webhooks echo a part of the request. */
+    /** The limit of a webhook's response. The response is ignored, but some webhooks echo a part of the request. */
     private static final int MAX_ANSWER_BYTES = 1 << 20;
 
     private AuditDestinations() {}

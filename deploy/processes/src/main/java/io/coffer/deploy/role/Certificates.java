@@ -47,7 +47,7 @@ final class Certificates implements TlsSource {
         this.hostNames = hostNames;
     }
 
-    /** Whether what is configured can be read. */
+    /** Fails unless the configured certificates and keys can be read. */
     static void requireReadable(TlsConfig tls) throws StartException {
         try {
             if (!tls.certificate().isEmpty()) {
@@ -76,7 +76,10 @@ final class Certificates implements TlsSource {
         }
     }
 
-    /** Links are followed when the file is read: who renews a certificate may have them point to another one. */
+    /**
+     * The path relative to the root, with its links unresolved. They are followed at each read, because renewing a
+     * certificate may point them to another file.
+     */
     private static String belowRoot(String path) {
         return new File(path).getAbsoluteFile().toURI().normalize().getPath().substring(1);
     }
@@ -112,7 +115,10 @@ final class Certificates implements TlsSource {
         return inDirectory(tls);
     }
 
-    /** A self-made certificate is not replaced when host names are added, because clients may trust this very one. */
+    /**
+     * Warns of host names that the self-signed certificate lacks. It is not replaced when names are added, because
+     * clients may trust this very certificate.
+     */
     void warnOfMissingNames() throws IOException {
         if (!tls.certificate().isEmpty()
                 || !tls.directory().isEmpty()

@@ -11,6 +11,6 @@ public interface ConfiguredDisks {
     /** Gives up a path that has left the file, if its disk has failed or was removed from the cluster. Returns whether it did. */
     boolean release(String path);
 
-    /** Tells of all paths that cannot be added now, each with the cause. */
+    /** Reports all paths that cannot be added now, each with the cause. */
     void noteRefused(Map<String, String> causes);
 }

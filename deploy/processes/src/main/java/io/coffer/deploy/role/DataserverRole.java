@@ -37,7 +37,7 @@ public final class DataserverRole {
     /**
      * The disks of a node.
      *
-     * @param map tells which disk was last at each path
+     * @param map shows which disk was last at each path
      * @param holdMetadata whether the disks also hold the metadata. Such disks keep a reserve for them, and a foreign disk among them stops the start
      *     instead of being left out
      * @param newClasses gives the configured class of a new disk by its path

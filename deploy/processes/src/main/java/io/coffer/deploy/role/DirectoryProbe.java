@@ -57,7 +57,10 @@ public final class DirectoryProbe {
         return hanging;
     }
 
-    /** The same in child processes, because a command could not exit while one of its own threads waits for a disk. */
+    /**
+     * Finds the hanging directories with child processes, because a command could not exit while one of its own threads
+     * waits for a disk.
+     */
     public static Set<String> hangingForCommand(List<String> paths) {
         Tool shell = new Tool("sh", Duration.ofSeconds(DataserverLimits.HUNG_DISK_FAILS_SECONDS));
         Set<String> hanging = new ConcurrentSkipListSet<>();
@@ -75,7 +78,10 @@ public final class DirectoryProbe {
         return hanging;
     }
 
-    /** Counts ticks and not time, so that a pause of the whole process does not count. */
+    /**
+     * Waits for the probes, and returns those that still run. It counts ticks and not time, so that a pause of the
+     * whole process does not count.
+     */
     private static List<DirectoryProbe> unanswered(List<DirectoryProbe> probes) throws InterruptedException {
         int ticks = 0;
         for (DirectoryProbe probe : probes) {

@@ -62,7 +62,7 @@ public final class EncryptionRoots {
         return new RootKeys(keys, own, keys.isEmpty() ? builtIn : RootKeys.Origin.OPERATOR, random);
     }
 
-    /** Warns of files with secrets that others than this process' user can read. */
+    /** Warns of files with secrets that other users can read. */
     static void warnOfReadableFiles(EncryptionConfig config) {
         List<String> files = new ArrayList<>(config.previousRootKeyFiles());
         files.add(config.rootKeyFile());
@@ -111,7 +111,7 @@ public final class EncryptionRoots {
         return address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
     }
 
-    /** A secret that must be there at the start. */
+    /** Reads a secret from a file that must exist at the start. */
     private static String read(String file) throws StartException {
         try {
             return content(file);

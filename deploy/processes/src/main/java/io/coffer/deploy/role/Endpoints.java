@@ -63,7 +63,7 @@ public final class Endpoints {
                 clock);
     }
 
-    /** Has the process close the server and export its metrics. */
+    /** Registers a server so that the process exports its metrics and closes it. */
     static HttpServer register(RoleContext context, String name, HttpServer server) {
         context.resources().add(new DrainingServer(server));
         context.metrics().observe(name, server);

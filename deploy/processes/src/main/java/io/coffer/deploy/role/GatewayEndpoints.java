@@ -165,7 +165,7 @@ public final class GatewayEndpoints {
         Map<String, Instant> expiries = new HashMap<>(server.hostCertificatesExpire());
         domains.certificates().forEach(domain -> expiries.remove(domain.label()));
         expiries.keySet().removeIf(label -> label.startsWith(AcmeWatch.LABEL) || HostCertificate.isInstalled(label));
-        // They end with the authority, which is listed.
+        // The shared certificates expire with the authority, which is listed already.
         expiries.keySet().removeIf(HostCertificate::isShared);
         server.certificateExpires().ifPresent(end -> expiries.put("default certificate", end));
         return expiries.entrySet().stream()
@@ -204,7 +204,7 @@ public final class GatewayEndpoints {
                 .toList();
     }
 
-    /** Finds out whether the certificates can be read, and whether all ports could be opened now, one beside the other. */
+    /** Fails unless the certificates can be read and all ports can be opened at the same time. */
     public static void requirePossible(S3Config config, AdminConfig admin, TlsConfig tls, SwiftSettings swift)
             throws StartException {
         if (hasHttps(config, tls)) {
@@ -270,7 +270,7 @@ public final class GatewayEndpoints {
         return line.toString();
     }
 
-    /** Has every connection of clients and visitors end behind its next answer. */
+    /** Makes every connection of clients and visitors close after its next response. */
     public void retire() {
         s3.retire();
         sites.ifPresent(HttpServer::retire);

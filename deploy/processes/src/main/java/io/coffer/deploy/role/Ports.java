@@ -15,7 +15,7 @@ public final class Ports {
     /** An address, with the setting or option that names it. */
     public record Setting(String key, HostPort address) {}
 
-    /** Finds out whether all ports could be opened now, one beside the other. */
+    /** Fails unless all ports can be opened at the same time. */
     public static void requireFree(List<Setting> all) throws StartException {
         if (all.isEmpty()) {
             return;

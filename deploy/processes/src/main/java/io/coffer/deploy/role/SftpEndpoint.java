@@ -42,7 +42,7 @@ public final class SftpEndpoint {
             SftpServer server = context.resources().add(new SftpServer(address.resolve(), keys, gateway.sftp()));
             context.metrics().observe(server);
             gateway.addresses().servesSftpAt(server.address().getPort());
-            // This logs the cluster's keys.
+            // The first call logs the host keys that are derived from the cluster key.
             var _ = keys.get();
             return Optional.of(new HostPort(address.host(), server.address().getPort()));
         } catch (IOException e) {

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class SharedFileSystems {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFileSystems.class);
 
-    /** The drive is a part of it, because a new drive may get the device number of a dead one. */
+    /** Identifies a file system. It includes the drive, because a new drive may get the device number of a dead one. */
     private record Device(Object number, String drive) {}
 
     /** The device of each disk that is there. */
@@ -25,7 +25,7 @@ final class SharedFileSystems {
 
     private SharedFileSystems() {}
 
-    /** Looks at the directories and logs a line for those that are together. A disk that isn't mounted counts for none until it is. */
+    /** Examines the directories, and warns of those that share a device. A disk that is not mounted is ignored until it is. */
     static SharedFileSystems of(List<DiskConfig> disks) {
         SharedFileSystems all = new SharedFileSystems();
         for (DiskConfig disk : disks) {
@@ -55,7 +55,7 @@ final class SharedFileSystems {
         }
     }
 
-    /** Where devices can't be told apart, each directory has its own. */
+    /** The device of a directory. If its number is unknown, the directory counts as a device of its own. */
     private static Device device(String path) {
         return new Device(
                 RealFileSystem.at(path).device().orElse(path), Sysfs.ofHost().identityUnder(path));
@@ -74,7 +74,7 @@ final class SharedFileSystems {
         return RealFileSystem.at(path).backedBy(() -> backing(path)).sharedBy(() -> users(path));
     }
 
-    /** Looks at nobody else's directory, as that may hang. */
+    /** The number of disks that share this path's file system. It accesses no other disk's directory, because that may hang. */
     private int users(String path) {
         if (!devices.containsKey(path) && devices.putIfAbsent(path, device(path)) == null) {
             warn(with(path));

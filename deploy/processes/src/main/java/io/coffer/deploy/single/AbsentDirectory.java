@@ -59,10 +59,11 @@ final class AbsentDirectory {
     }
 
     /**
-     * Leaves the directory in use, and returns when the others are free.
+     * Gives up the directory of the metadata in use, which is closed in the background, and returns when the other
+     * directories are closed.
      *
-     * @param metadata abandoned and still open
-     * @param data closed, except for disks that hang
+     * @param metadata the metaserver, which is abandoned and still open
+     * @param data the dataserver, which is closed except for disks that hang
      */
     static AbsentDirectory leave(StoreDirectories directories, MetaServer metadata, DataServer data)
             throws InterruptedException {
@@ -93,7 +94,7 @@ final class AbsentDirectory {
         }
     }
 
-    /** The directory, once its disk answers without errors and the store that left it has given it back. */
+    /** The directory, once its disk answers without errors and the previous store has closed everything in it. */
     Optional<StoreDirectory> answering() {
         try {
             return free ? calls.call(this::inspect) : Optional.empty();
@@ -117,13 +118,13 @@ final class AbsentDirectory {
         }
     }
 
-    /** Leaves it out until the process ends. */
+    /** Excludes the directory until the process ends. */
     void refuse(String why) {
         LOG.error("{} answers again, but still cannot be used: {}", path, why);
         free = false;
     }
 
-    /** For calls that read the directory, which may hang again. */
+    /** Runs the calls that read the directory, which may hang again. */
     IsolatedCalls calls() {
         return calls;
     }
@@ -139,7 +140,10 @@ final class AbsentDirectory {
                 .toList();
     }
 
-    /** For a part of a store that writes files of its own beside the metadata when it closes: it is waited for only until a deadline. */
+    /**
+     * Limits the wait for a component to close. This is for components that write their own files beside the metadata
+     * when they close, because that disk may hang.
+     */
     static AutoCloseable withDeadline(AutoCloseable part) {
         return () -> {
             Thread closing = Threads.PLATFORM.unstarted("close-part", () -> {

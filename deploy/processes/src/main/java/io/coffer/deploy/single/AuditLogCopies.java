@@ -24,7 +24,7 @@ final class AuditLogCopies implements AutoCloseable {
 
     private final FileSystem inUse;
 
-    /** One for each directory, so that a hanging one does not hold up the others. */
+    /** The calls to each directory, kept apart so that a hanging directory does not hold up the others. */
     private final Map<StoreDirectory, IsolatedCalls> calls = new ConcurrentHashMap<>();
 
     private final Set<StoreDirectory> failing = ConcurrentHashMap.newKeySet();
@@ -75,7 +75,7 @@ final class AuditLogCopies implements AutoCloseable {
         }
     }
 
-    /** Leaves a directory alone whose drive has gone, or is no longer trusted. */
+    /** Stops copying to a directory whose drive has gone, or is no longer trusted. */
     void forget(StoreDirectory directory) {
         calls.remove(directory);
     }

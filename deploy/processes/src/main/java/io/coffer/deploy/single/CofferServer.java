@@ -66,7 +66,7 @@ import org.slf4j.LoggerFactory;
 public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private static final Logger LOG = LoggerFactory.getLogger(CofferServer.class);
 
-    /** A new store has few metadata: a disk that takes longer for them has a problem. */
+    /** The wait for the first copies of the metadata. A new store has few metadata, so a disk that takes longer has a problem. */
     private static final Duration FIRST_COPIES = Duration.ofSeconds(20);
 
     private static final String LOCATION = "site/rack/node";
@@ -90,7 +90,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
     private final DirectoryDrains drains;
     private final StoreRenewal renewal;
 
-    /** Whether this start is a failover that has found no other directory, so that a further one for a drain would not either. */
+    /** Whether this start is a failover that found no other directory. A further failover for a drain would then find none either. */
     private final boolean stayed;
 
     private volatile boolean closing;
@@ -261,7 +261,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
             resources.add(context.scheduler().start(renewal.job()));
             declared.apply(context, gateway.gateway(), key.get());
             gateway.logStartNotes();
-            // Last, because a start that fails is repeated with the same records.
+            // This comes last, because a failed start is repeated with the same audit records.
             failover.map(Failover::audit).ifPresent(auditTrail::continueFrom);
             started = true;
         } finally {
@@ -275,7 +275,10 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         }
     }
 
-    /** A directory that was away during a renewal may have brought the former pair, which the present one then replaces. */
+    /**
+     * Offers the start's key pair to the root account. A directory that was away during a renewal may have brought the
+     * former pair, whose file is then replaced with the current pair.
+     */
     private void offerRoot(RootPairs pairs, AccountId account, StoreKeys keys)
             throws RefusedException, RequestException, IOException {
         if (pairs.offer(account, root.accessKey(), root.secretKey())) {
@@ -337,7 +340,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
      * Starts a store and returns when it can serve.
      *
      * @param accepted losses that the operator cannot undo, and that do not stop the start
-     * @throws StartException with one line that says why it can't; nothing is left running
+     * @throws StartException with a one-line reason if the store cannot start; nothing is left running
      */
     public static CofferServer start(ServerConfig config, Map<String, String> environment, AcceptedLosses accepted)
             throws StartException, InterruptedException {
@@ -371,7 +374,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         return (failed
                         ? metadata.hasCopy() || data.hasLost(directories.first().pathOf(StoreDirectory.DISK))
                         : metadata.hasBetterCopy())
-                // Asked last: groups that are being closed look like failed ones.
+                // This is checked last, because groups that are being closed look like failed ones.
                 && !closing;
     }
 
@@ -409,7 +412,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         paths.add(path);
     }
 
-    /** A directory also has a copy of the metadata, so it stays until the next start. */
+    /** Never releases a directory. It also has a copy of the metadata, so it stays until the next start. */
     @Override
     public boolean release(String path) {
         return false;
@@ -467,7 +470,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         return endpoints.describe();
     }
 
-    /** The root account's key pair if it was made just now, to be shown this once. */
+    /** The root account's key pair if this start has generated it, so that it is shown once. */
     public Optional<RootCredentials> madeCredentials() {
         return root.made() ? Optional.of(root) : Optional.empty();
     }
@@ -486,7 +489,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         close();
     }
 
-    /** The configured directories outside the default class. The map tells the class of those that are absent. */
+    /** The number of configured directories outside the default class. The classes of absent directories come from the map. */
     private int classedDirectories(ClusterMap map, List<String> answering) {
         Map<String, DiskClass> byPath = new HashMap<>();
         map.disks().values().forEach(disk -> byPath.put(disk.path(), disk.diskClass()));
@@ -499,7 +502,10 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
                 .count();
     }
 
-    /** An empty mount point or a disk of another class must not raise the number of copies, which would stop the start, nor lower the number that the store has had. */
+    /**
+     * The number of directories that decides the default scheme. An empty mount point or a disk of another class must
+     * not raise the number of copies, which would stop the start, nor lower the number that the store has had.
+     */
     private int usableDirectories(ClusterMap map, int classed) {
         int given = config.directories().size();
         int unmounted = (int)
@@ -512,7 +518,7 @@ public final class CofferServer implements AutoCloseable, ConfiguredDisks {
         return Math.min(given, Math.max(given - classed - unmounted, widest));
     }
 
-    /** The store as its cluster map has it. */
+    /** The store's entry on its own cluster map. */
     static Node node(StoreDirectory.Identity identity) {
         return new Node(identity.node(), LOCATION, "");
     }

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link KeyCustody} of a running store. A write that fails is repeated with the next note, because the key must not wait for the metadata.
+ * Keeps the {@link KeyCustody} of a running store. A write that fails is repeated with the next update, because the key must not wait for the metadata.
  * Used by one thread at a time.
  */
 final class CustodyRecord {
@@ -63,7 +63,7 @@ final class CustodyRecord {
         return disks.values().stream().mapToLong(Holding::share).max().orElse(0);
     }
 
-    /** Nothing is written until the store's version has the named value. */
+    /** Enables writes. Nothing is written until the store's version supports this named value. */
     void allow(boolean isKnown) {
         allowed = isKnown;
     }
@@ -75,7 +75,7 @@ final class CustodyRecord {
         }
     }
 
-    /** Returns whether the metadata have the note. */
+    /** Records an arrangement of the key, and returns whether the metadata now have that record. */
     boolean note(KeyShares.Arrangement arrangement, ClusterKey key, List<DiskId> placed) {
         sealing = key.sealing().equals(key.first()) ? "" : KeyVersions.fingerprint(key);
         generation = arrangement.generation();

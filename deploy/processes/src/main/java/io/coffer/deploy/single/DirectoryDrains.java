@@ -30,7 +30,10 @@ final class DirectoryDrains {
     private final StoreDirectory holder;
     private final IntSupplier configured;
 
-    /** The set of copies is locked while it writes to its directories, and the status must not wait for one that hangs. */
+    /**
+     * Queries the set of copies with a timeout. The set is locked while it writes to its directories, and the status
+     * must not wait for one that hangs.
+     */
     private final IsolatedCalls askingCopies = new IsolatedCalls("copy-status", Duration.ofSeconds(2));
 
     /** The directories whose disks are drained and have no volume left, also after they have been removed from the map or unmounted. */
@@ -66,7 +69,7 @@ final class DirectoryDrains {
         return leaving;
     }
 
-    /** A directory that has been erased gets nothing again when another one falls behind. */
+    /** Whether a directory's metadata have been erased. Such a directory gets no new copy when another one falls behind. */
     private static boolean hasLeft(StoreDirectory directory, Optional<List<CopySet.Status>> copies) {
         String path = directory.pathOf(StoreDirectory.META);
         return copies.isPresent()
@@ -82,7 +85,7 @@ final class DirectoryDrains {
         }
     }
 
-    /** Whether a directory has all metadata, or the set of copies does not tell. */
+    /** Whether a directory has all metadata. It is also true if the set of copies does not answer. */
     boolean mayHaveMetadata(StoreDirectory directory) {
         String path = directory.pathOf(StoreDirectory.META);
         return copies().map(all ->

@@ -40,7 +40,10 @@ record Failover(
 
     private static final Duration POLL = Duration.ofSeconds(2);
 
-    /** The drives of an enclosure return one by one, so the next start waits until none has returned during so many polls. */
+    /**
+     * The number of polls without a returning drive that must pass before the next start, because the drives of an
+     * enclosure return one by one.
+     */
     private static final int QUIET_POLLS = 10;
 
     /** One attempt to start the store. */
@@ -64,7 +67,7 @@ record Failover(
                 String waiting = "the store waits for the drives of " + String.join(", ", absent);
                 LOG.error("{}: {}. Mount them again, and it continues by itself", waiting, e.getMessage());
                 ServiceStatus.PROCESS.paused(waiting);
-                // This may take hours, so clients are better refused than left waiting.
+                // The wait may take hours, so it is better to refuse clients than to leave them waiting.
                 ListeningPorts.CLIENTS.closeUnused();
                 awaitDrives(calls, absent);
             }
@@ -96,7 +99,10 @@ record Failover(
         return absent;
     }
 
-    /** Returns whether a directory is there. An old copy is told so at once, because an operator may restart the waiting server. */
+    /**
+     * Returns whether a directory is present. An outdated copy in it is marked as such at once, because an operator may
+     * restart the waiting server.
+     */
     private boolean inspect(String path) throws IOException {
         boolean present = StoreDirectory.isPresent(path);
         if (present) {

@@ -115,7 +115,7 @@ final class FoundKeys {
         return unreadable;
     }
 
-    /** Tells an operator why there is no key, and where to look for it. */
+    /** The message for an operator that explains why there is no key, and where to look for it. */
     String whyLost() {
         Optional<KeyShare> newest = newest();
         if (newest.isEmpty()) {

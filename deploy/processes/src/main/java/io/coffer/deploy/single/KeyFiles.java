@@ -29,7 +29,7 @@ final class KeyFiles implements SmallFiles {
     private static final String SEALED = ".sealed";
     private static final String OWNER = "key-file/";
 
-    /** A chain of certificates is the longest. */
+    /** The limit of a file's size. The longest file is a chain of certificates. */
     static final int MAX_BYTES = 1 << 20;
 
     private final FileSystem stored;
@@ -93,7 +93,7 @@ final class KeyFiles implements SmallFiles {
         }
     }
 
-    /** The link beside a sealed root pair is only for other programs. */
+    /** Whether the file is stored unsealed. The link beside a sealed root pair does not count, because it is only for other programs. */
     private boolean isPlain(String name) throws IOException {
         boolean isOwnLink =
                 name.equals(RootCredentials.FILE) && linkTarget(name).isPresent() && stored.exists(name + SEALED);

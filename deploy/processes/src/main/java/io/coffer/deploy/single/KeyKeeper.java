@@ -29,7 +29,7 @@ final class KeyKeeper {
     private final CustodyRecord record;
     private final DirectoryDrains drains;
 
-    /** The failures that the store's default scheme survives, which may have no volume yet. */
+    /** The number of disk failures that the store's default scheme survives. The scheme may have no volume yet. */
     private final int tolerated;
 
     /**
@@ -46,7 +46,7 @@ final class KeyKeeper {
             Map<String, String> problems,
             List<String> current) {}
 
-    /** The parts of the store that tell the state of its directories. */
+    /** The components from which the state of the store's directories is read. */
     record Store(MetaServer meta, DataServer data, StoreDirectories directories, ClusterId cluster) {}
 
     KeyKeeper(Store store, KeyPlaces places, CustodyRecord record, DirectoryDrains drains, int tolerated) {
@@ -134,7 +134,7 @@ final class KeyKeeper {
         return hasDisk || chunks.isEmpty() && directory.hasStoreFileOf(cluster);
     }
 
-    /** The map names the disk of the directory whose metadata are in use, if that has lost its chunks. */
+    /** The disk of a directory. If the directory of the metadata in use has lost its chunks, the disk is taken from the map. */
     private Optional<DiskId> diskOf(StoreDirectory directory, ClusterMap map) {
         return directory
                 .diskIdentity()

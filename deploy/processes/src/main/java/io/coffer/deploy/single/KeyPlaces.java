@@ -42,7 +42,7 @@ final class KeyPlaces {
     private final KeyShares shares;
     private final Optional<String> system;
 
-    /** By path, so that a place that hangs does not hold up the others. */
+    /** The calls to each place by its path, kept apart so that a hanging place does not hold up the others. */
     private final Map<String, IsolatedCalls> calls = new ConcurrentHashMap<>();
 
     private boolean wasShared;
@@ -99,7 +99,7 @@ final class KeyPlaces {
                 .orElse(0);
     }
 
-    /** For any access to a directory that decides whether it is a place. */
+    /** Runs, with a timeout, any access to a directory that decides whether it is a place. */
     IsolatedCalls callsTo(String path) {
         return calls.computeIfAbsent(path, _ -> new IsolatedCalls("key-place", DISK_PATIENCE));
     }
@@ -146,8 +146,8 @@ final class KeyPlaces {
         Optional<Place> other = findSystem();
         Optional<Place> durable = other.filter(place -> !isVolatile(place));
         Optional<Place> forRoot = other.filter(place -> KeyShares.isApart(place, directories));
-        // An operator finds a generated pair only in its file. A later failure of the system disk must not expose the
-        // key.
+        // An operator finds a generated pair only in its file, so the key stays whole if that file has no other place.
+        // This does not apply once the key is shared: a later failure of the system disk must not expose the key.
         boolean rootStays = !wasShared && forRoot.isEmpty() && keys.hasRootFile();
         KeyShares.Rule rule = (drives, hasSystem) -> !mayShare
                 ? Optional.of("the upgrade is not finished")
@@ -216,7 +216,7 @@ final class KeyPlaces {
         return keys.clusterKey();
     }
 
-    /** The places that the last arrangement had to do without, with the reasons. */
+    /** The places that the last arrangement had to leave out, with the reasons. */
     Map<String, String> failures() {
         return shares.failures();
     }

@@ -69,7 +69,7 @@ record KeyShare(
             try {
                 return Optional.of(ClusterKey.of(sealer.open(OWNER, one)));
             } catch (GeneralSecurityException _) {
-                // It is sealed for another place.
+                // This entry is sealed for another place.
             }
         }
         return Optional.empty();

@@ -131,7 +131,7 @@ final class KeyShares {
      * Brings the places into the arrangement that the rule asks for, without those that fail. Writes nothing if they are in it already. The first
      * call makes a new generation, because it cannot know which places have left.
      *
-     * @param exposing is told the directories that have the whole key or are about to get it, before any of them changes
+     * @param exposing is called with the directories that have the whole key or are about to get it, before any of them changes
      * @throws IOException if none of the directories works
      */
     Arrangement arrange(List<Place> directories, Optional<Place> system, Rule rule, Consumer<List<String>> exposing)
@@ -235,7 +235,7 @@ final class KeyShares {
         Optional<Place> systemHolder = system.filter(_ -> systemCounts && !whole);
         usedSystem |= systemHolder.isPresent();
 
-        // The system place loses its former share first, because only the shares on the drives tell that it has one.
+        // The system place loses its former share first, because only the shares on the drives record that it has one.
         List<Place> all =
                 new ArrayList<>(system.filter(_ -> usedSystem).stream().toList());
         all.addAll(directories);
@@ -365,7 +365,10 @@ final class KeyShares {
                 .toList();
     }
 
-    /** A copied or restored store has the same id and key, and therefore the same system place. Only the directories tell them apart. */
+    /**
+     * Whether a share belongs to this store. A copied or restored store has the same id and key, and therefore the same
+     * system place, so only the directories distinguish them.
+     */
     private boolean isOwn(KeyShare share, Place place) {
         return KeyVersions.has(key, share.fingerprint())
                 && !(place.isSystem() && Collections.disjoint(share.directories(), ownPaths));
@@ -392,7 +395,7 @@ final class KeyShares {
                 LOG.warn("keys/{} in {} was damaged, and is replaced", ClusterKey.FILE, place.path());
             }
             if (Arrays.equals(files.get(name), content)) {
-                keys.syncDirectory(""); // a process that was killed may have left the name in the cache
+                keys.syncDirectory(""); // a killed process may have left the entry unsynced
             } else {
                 keys.replace(name, content);
             }
@@ -413,7 +416,7 @@ final class KeyShares {
         }
     }
 
-    /** The places that the last arrangement had to do without, with the reasons. */
+    /** The places that the last arrangement had to leave out, with the reasons. */
     Map<String, String> failures() {
         return Map.copyOf(failures);
     }

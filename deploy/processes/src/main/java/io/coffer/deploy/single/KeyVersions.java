@@ -27,7 +27,7 @@ final class KeyVersions {
         return key.versions().containsAll(other.versions());
     }
 
-    /** Lets a prepared version seal. The other prepared ones stay so. */
+    /** Makes a prepared version the sealing one. The other prepared versions stay prepared. */
     static ClusterKey sealingWith(ClusterKey key, ClusterKey version) {
         return inUse(key).with(version).sealingWithNewest().with(key);
     }

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class MetadataCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataCopies.class);
 
-    /** How soon a disk that was replaced gets a copy. */
+    /** The interval of the rounds, and so the time until a replaced disk gets a copy. */
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
     private static final Duration DISK_PATIENCE = Duration.ofSeconds(10);
@@ -49,10 +49,10 @@ final class MetadataCopies implements AutoCloseable {
     private final Scheduler.Running job;
     private volatile boolean closed;
 
-    /** By directory, as of the last look, so that each is told once. Guarded by this. */
+    /** The problems of the last round by directory, so that each is logged only once. Guarded by this. */
     private final Map<String, String> problems = new TreeMap<>();
 
-    /** By directory, so that one that hangs does not keep the others from getting a copy. Guarded by this. */
+    /** The calls to each directory, kept apart so that a hanging one does not keep the others from getting a copy. Guarded by this. */
     private final Map<String, IsolatedCalls> keeping = new HashMap<>();
 
     private final IsolatedCalls dropping = new IsolatedCalls("metadata-missing", DISK_PATIENCE);
@@ -75,7 +75,7 @@ final class MetadataCopies implements AutoCloseable {
                         .abandonedAfter(CLOSE_PATIENCE));
     }
 
-    /** Begins to keep copies. The disks are open. */
+    /** Begins to keep copies. The disks must already be open. */
     static MetadataCopies start(
             KeyKeeper.Store store, StoreKeys keys, KeyKeeper keeper, DirectoryDrains drains, AuditLogCopies audit) {
         return new MetadataCopies(store, keys, keeper, drains, audit);
@@ -189,7 +189,7 @@ final class MetadataCopies implements AutoCloseable {
 
     private void copyTo(StoreDirectory directory) throws IOException {
         try {
-            // The round may have waited for other drives since it has looked at this one.
+            // The round may have waited for other drives since it checked this one.
             if (directory.clusterOfChunks().isEmpty()) {
                 throw new IOException("its drive has gone");
             }
@@ -218,7 +218,7 @@ final class MetadataCopies implements AutoCloseable {
         }
     }
 
-    /** A disk that hangs isn't waited for. */
+    /** Stops keeping copies, without waiting for a disk that hangs. */
     @Override
     public void close() {
         closed = true;

@@ -68,7 +68,7 @@ record MetadataMark(Map<GroupId, Long> entries) {
         return new MetadataMark(entries);
     }
 
-    /** Whether metadata that go so far are older than this. */
+    /** Whether this mark is ahead of metadata whose last entries are the given ones. */
     boolean isAheadOf(Map<GroupId, Long> stored) {
         return entries.entrySet().stream()
                 .anyMatch(entry -> entry.getValue() > stored.getOrDefault(entry.getKey(), -1L));

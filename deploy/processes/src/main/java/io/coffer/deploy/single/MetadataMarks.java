@@ -24,7 +24,10 @@ import org.slf4j.LoggerFactory;
 final class MetadataMarks {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataMarks.class);
 
-    /** So much work may be missing in an old copy of the metadata that is taken for the current one, if the process was killed. */
+    /**
+     * The interval of the marks. If the process is killed, an old copy of the metadata that lacks up to this much work
+     * can pass for the current one.
+     */
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
     private static final Duration DISK_PATIENCE = Duration.ofSeconds(10);
@@ -32,7 +35,10 @@ final class MetadataMarks {
     private final MetaServer meta;
     private final List<StoreDirectory> directories;
 
-    /** By directory, so that one that hangs holds up neither the others nor the stop. Used by one thread at a time, as is the next. */
+    /**
+     * The calls to each directory, kept apart so that a hanging one holds up neither the others nor the stop. Used by
+     * one thread at a time, as is the next field.
+     */
     private final Map<String, IsolatedCalls> writing = new TreeMap<>();
 
     private MetadataMark last = new MetadataMark(Map.of());
@@ -43,9 +49,10 @@ final class MetadataMarks {
     }
 
     /**
-     * Refuses metadata that are older than what a disk knows of. Passes over those that only look older because their log is damaged. Changes no file.
+     * Refuses metadata that are older than the mark of any disk. A copy that only seems older because its log is
+     * damaged is skipped in favour of another. Changes no file.
      *
-     * @param accepted whether the operator knows that they are
+     * @param accepted whether the operator has accepted older metadata
      */
     static void check(StoreDirectories directories, boolean accepted) throws StartException {
         UnusableMetadata unusable = new UnusableMetadata();
@@ -93,7 +100,7 @@ final class MetadataMarks {
                     .filter(mark -> mark.isAheadOf(stored))
                     .isPresent();
         } catch (IOException e) {
-            // Other disks know as well, and this one may be failing.
+            // The other disks have marks too, and this one may be failing.
             LOG.warn("cannot read from {} how recent the metadata must be: {}", directory.path(), e.getMessage());
             return false;
         }
@@ -133,7 +140,7 @@ final class MetadataMarks {
                             }
                         });
             } catch (IOException | RuntimeException e) {
-                // A failing or full disk is told of elsewhere. An older mark is a weaker guard, never a wrong one.
+                // A failing or full disk is reported elsewhere. An older mark is a weaker guard, but never a wrong one.
                 LOG.debug("cannot record the position of the metadata in {}", directory.path(), e);
             }
         }

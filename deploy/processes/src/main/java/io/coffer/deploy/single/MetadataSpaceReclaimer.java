@@ -13,13 +13,13 @@ import java.util.function.Supplier;
  * the metadata alone would not notice the shortage.
  */
 final class MetadataSpaceReclaimer {
-    /** As often as a disk looks whether it has room again. */
+    /** The poll interval, which matches how often a full disk checks whether it has room again. */
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
     private final Supplier<List<DiskStatus>> disks;
     private final Runnable giveBack;
 
-    /** @param giveBack asks the metadata; returns at once, and may be called again and again */
+    /** @param giveBack asks the metadata to release space; it returns at once, and may be called repeatedly */
     MetadataSpaceReclaimer(Supplier<List<DiskStatus>> disks, Runnable giveBack) {
         this.disks = disks;
         this.giveBack = giveBack;
@@ -31,7 +31,7 @@ final class MetadataSpaceReclaimer {
                 .uninterrupted();
     }
 
-    /** Looks once. A full disk tells that it is read-only. */
+    /** Checks the disks once. A full disk reports itself as read-only. */
     void look() {
         if (disks.get().stream().anyMatch(disk -> disk.state() == Disk.State.READ_ONLY)) {
             giveBack.run();

@@ -39,24 +39,24 @@ final class StoreDirectories {
 
     private final List<StoreDirectory> all;
 
-    /** Those with a founding in them that didn't end. */
+    /** The directories in which the creation of a store was interrupted. */
     private final List<StoreDirectory> halfFounded;
 
-    /** Those with metadata, by their {@code meta}; empty in a new store. */
+    /** The directories with metadata, by their subdirectory {@code meta}; empty in a new store. */
     private final Map<FileSystem, StoreDirectory> holders;
 
-    /** Those of an existing store that were empty or away, and whose disks may be mounted later with metadata. */
+    /** The directories of an existing store that were empty or absent, and whose disks may be mounted later with metadata. */
     private final Set<StoreDirectory> unseen = ConcurrentHashMap.newKeySet();
 
     private final IsolatedCalls adding = new IsolatedCalls("added-directory", Duration.ofSeconds(2));
 
-    /** Null in a new store. */
+    /** The id of the store's cluster; null in a new store. */
     private final @Nullable ClusterId cluster;
 
-    /** Those whose metadata couldn't be opened. */
+    /** The subdirectories {@code meta} whose metadata could not be opened. */
     private final List<FileSystem> failed = new ArrayList<>();
 
-    /** Which of them have all metadata; null in a new store. */
+    /** The choice of the directories that have all metadata; null in a new store. */
     private @Nullable CopyChoice choice;
 
     /** The subdirectories {@code meta} that count for a start, including those whose identity is damaged. */
@@ -78,9 +78,9 @@ final class StoreDirectories {
     }
 
     /**
-     * Looks at the directories; changes nothing. One whose disk fails is left out if others have a store.
+     * Examines the directories without changing them. A directory whose disk fails is left out if others have a store.
      *
-     * @throws StartException if they don't make a store, metadata included
+     * @throws StartException if the directories do not form a store with its metadata
      */
     static StoreDirectories at(List<String> paths) throws StartException {
         List<StoreDirectory> all = new ArrayList<>();
@@ -136,7 +136,7 @@ final class StoreDirectories {
         }
     }
 
-    /** The same without those that hang. No store is founded then, because they may hold one. */
+    /** Like {@link #at}, but leaves out the hanging directories. No store is founded while one hangs, because it may hold a store. */
     static StoreDirectories without(List<AbsentDirectory> hung, List<String> paths) throws StartException {
         StoreDirectories answering = at(AbsentDirectory.without(hung, paths));
         if (answering.isNew() && !hung.isEmpty()) {
@@ -196,7 +196,10 @@ final class StoreDirectories {
         return holders;
     }
 
-    /** Earlier releases left metadata of a store that never was beside chunks of another one, when they refused to start. */
+    /**
+     * Whether a directory's metadata and chunks belong to different stores. When earlier releases refused to start,
+     * they left the metadata of an unfinished store beside the chunks of another one.
+     */
     private static boolean isForeign(StoreDirectory directory) throws StartException {
         Optional<ClusterId> chunks = directory.clusterOfChunks();
         return chunks.isPresent()
@@ -242,7 +245,7 @@ final class StoreDirectories {
         LOG.warn("{}, which is accepted: any changes that only the others have are lost", found);
     }
 
-    /** Refuses a start if the directories that cannot be told of it would be enough for a later start with outdated metadata. */
+    /** Refuses a start if so many directories are unwritable that a later start could use them alone, with outdated metadata. */
     void requireWritable(boolean accepted) throws StartException {
         List<FileSystem> unwritable = cluster == null ? List.of() : UnwritableCopies.preventingStart(counted, cluster);
         if (unwritable.isEmpty()) {
@@ -322,7 +325,7 @@ final class StoreDirectories {
         return directory;
     }
 
-    /** A disk that is away may be used elsewhere meanwhile. */
+    /** Records that a directory's disk is absent. It may be used elsewhere meanwhile, so it is checked again when it returns. */
     void noteAbsent(StoreDirectory directory) {
         unseen.add(directory);
     }
@@ -371,21 +374,24 @@ final class StoreDirectories {
                 : Objects.requireNonNull(holders.get(known.complete().getFirst()));
     }
 
-    /** Where the metadata are. */
+    /** The directories that hold the metadata. */
     CopyChoice metadata() throws StartException {
         CopyChoice known = choice;
         return known == null ? new CopyChoice(List.of(first().inside(StoreDirectory.META)), List.of()) : known;
     }
 
     /**
-     * After the metadata in the first directory couldn't be opened: takes another one that has all of them. Looks at the directories anew, as some may
-     * have been given up since. Returns false if there is none.
+     * Switches to another directory with all metadata, after those in the first one could not be opened. It examines
+     * the directories again, because some may have been given up since. Returns false if there is no other.
      */
     boolean passOverFirst() {
         return passOver(first().path());
     }
 
-    /** The same for the directory at a path. If it is not the first one, it only loses its place among the complete copies. */
+    /**
+     * Like {@link #passOverFirst}, for the directory at a path. If that is not the first one, it only stops counting as
+     * a complete copy.
+     */
     boolean passOver(String path) {
         if (choice == null) {
             return false;
@@ -406,7 +412,7 @@ final class StoreDirectories {
         }
     }
 
-    /** Returns the store's identity, and creates one for a new store. The first call that changes anything. */
+    /** Returns the store's identity, and creates one for a new store. No earlier call changes any file. */
     StoreDirectory.Identity identity(Supplier<UUID> ids) throws StartException {
         try {
             Optional<StoreDirectory.Identity> known = isNew() ? Optional.empty() : first().identity();
@@ -431,10 +437,10 @@ final class StoreDirectories {
         }
     }
 
-    /** The store is complete: call before anybody is served. */
+    /** Marks a new store as complete. Call it before any client is served. */
     void founded() throws IOException {
         if (isNew()) {
-            // The one with the metadata first: what the others have is nothing without them.
+            // The directory with the metadata comes first, because the others are useless without it.
             first().endFounding();
             for (StoreDirectory directory : all) {
                 if (directory != first()) {
@@ -444,7 +450,7 @@ final class StoreDirectories {
         }
     }
 
-    /** After a start that failed: leaves nothing of a store that it was about to found. */
+    /** Removes the remains of a new store whose first start has failed. */
     void undoFounding() {
         for (StoreDirectory directory : isNew() ? all : List.<StoreDirectory>of()) {
             try {

@@ -38,7 +38,7 @@ public final class StoreDirectory {
 
     static final String STORE = BackupSource.STORE;
 
-    /** There while a store is founded: nothing in the directory was ever served. */
+    /** The marker file that exists while a store is being founded. It shows that nothing in the directory was ever served. */
     private static final String FOUNDING = "founding";
 
     static final String LOST_AND_FOUND = "lost+found";
@@ -73,7 +73,7 @@ public final class StoreDirectory {
         }
     }
 
-    /** The refusal of a directory with an entry that no single node has. */
+    /** The refusal of a directory that contains an entry which does not belong to a single-node deployment. */
     static final class OtherFilesException extends StartException {
         private final String path;
 
@@ -94,9 +94,9 @@ public final class StoreDirectory {
     }
 
     /**
-     * Looks at a directory, which needn't exist.
+     * Examines a directory, which need not exist.
      *
-     * @throws StartException if it holds anything that isn't ours
+     * @throws StartException if it holds anything that is not Coffer's
      */
     public static StoreDirectory at(String path) throws StartException {
         if (new File(path).isFile()) {
@@ -124,7 +124,10 @@ public final class StoreDirectory {
         }
     }
 
-    /** Whether nothing of a store is in it. Empty directories inside are places to mount other disks at. */
+    /**
+     * Whether the directory holds nothing of a store. Empty subdirectories do not count, because they may be mount
+     * points for other disks.
+     */
     boolean isNew() throws StartException {
         return reading(() -> !files.exists("")
                 || !files.exists(STORE)
@@ -137,7 +140,7 @@ public final class StoreDirectory {
         return !files.exists(name) || files.list(name).stream().allMatch(LOST_AND_FOUND::equals);
     }
 
-    /** Whether a store was being founded in it when its process ended: what it holds was never served to anybody. */
+    /** Whether the founding of a store in this directory was interrupted. If so, its content was never served to anybody. */
     boolean isHalfFounded() throws StartException {
         return reading(() -> files.exists(FOUNDING));
     }
@@ -167,7 +170,7 @@ public final class StoreDirectory {
         }
     }
 
-    /** Whether there are metadata, and what belongs to them. */
+    /** Whether the directory has metadata. It fails if they lack the file {@code store}. */
     boolean holdsMetadata() throws StartException {
         return reading(() -> {
             boolean holds = files.exists(META)
@@ -191,7 +194,7 @@ public final class StoreDirectory {
         });
     }
 
-    /** Unlike the file {@code store}, it has a checksum. Empty if it is missing or damaged. */
+    /** The identity stored with the metadata, which has a checksum, unlike the file {@code store}. Empty if it is missing or damaged. */
     private Optional<Identity> identityOfMetadata() throws IOException {
         try {
             return MetaServerIdentity.read(files.subdirectory(META))
@@ -218,7 +221,10 @@ public final class StoreDirectory {
                 : files.readSmall(STORE, MAX_STORE_BYTES);
     }
 
-    /** The cluster whose chunks are in it; empty if there are none, or if it isn't readable, which the disk's own opening tells. */
+    /**
+     * The cluster whose chunks are in the directory; empty if there are none, or if the disk is unreadable, which is
+     * reported when it is opened.
+     */
     Optional<ClusterId> clusterOfChunks() {
         return diskIdentity().map(DiskIdentity::cluster);
     }
@@ -263,19 +269,22 @@ public final class StoreDirectory {
                 && clusterOfChunks().isEmpty();
     }
 
-    /** Notes, before anything else is written, that this is no store yet. */
+    /** Writes the marker of an unfinished store. It must precede every other write. */
     void beginFounding() throws IOException {
         files.createDirectories("");
         files.replace(FOUNDING, new byte[0]);
     }
 
-    /** From now on it is one. */
+    /** Deletes the marker, which makes the directory a part of a finished store. */
     void endFounding() throws IOException {
         files.delete(FOUNDING);
         files.syncDirectory("");
     }
 
-    /** Takes away what a founding left that didn't end, unless the disk in it is a cluster's; then only the mark was still there. */
+    /**
+     * Removes the remains of an interrupted founding. If the disk belongs to the given cluster, the founding had
+     * succeeded, and only the marker is deleted.
+     */
     void settle(ClusterId cluster) throws IOException {
         if (files.exists(FOUNDING) && clusterOfChunks().equals(Optional.of(cluster))) {
             endFounding();
@@ -284,13 +293,13 @@ public final class StoreDirectory {
         }
     }
 
-    /** Takes away what a founding left that didn't end. */
+    /** Removes the remains of an interrupted founding. */
     void undoFounding() throws IOException {
         if (!files.exists(FOUNDING)) {
             return;
         }
         for (String name : List.of(DISK, META, KEYS)) {
-            // The directory itself may be where a disk is mounted.
+            // The subdirectory itself stays, because it may be a mount point.
             for (String inside : files.exists(name) ? files.list(name) : List.<String>of()) {
                 if (!inside.equals(LOST_AND_FOUND) && !inside.equals(DiskLabel.FILE_NAME)) {
                     files.deleteRecursively(name + "/" + inside);
@@ -302,7 +311,10 @@ public final class StoreDirectory {
         endFounding();
     }
 
-    /** Gets the file {@code store} of a complete directory of the same store. A damaged one is written again in the holder too. */
+    /**
+     * Copies the file {@code store} from a complete directory of the same store. If the holder's own file is damaged,
+     * it is rewritten too.
+     */
     void takeStoreFileOf(StoreDirectory holder) throws IOException {
         byte[] store = holder.storeContent();
         if (!hasStoreFile(store)) {

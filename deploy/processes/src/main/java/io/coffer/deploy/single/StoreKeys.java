@@ -41,7 +41,10 @@ import org.slf4j.LoggerFactory;
 final class StoreKeys {
     private static final Logger LOG = LoggerFactory.getLogger(StoreKeys.class);
 
-    /** The files that are sealed. Those of an operator stay plain, because other programs may read them, and nothing but the store opens a sealed one. */
+    /**
+     * The files that are sealed. An operator's files stay plain, because other programs may read them, and only the
+     * store can open a sealed file.
+     */
     private static final Set<String> SECRETS =
             Set.of(RootCredentials.FILE, TlsIdentity.KEY_FILE, KeyFiles.REPLACED_KEY);
 
@@ -53,7 +56,7 @@ final class StoreKeys {
     private final Sealer sealer;
     private final boolean alone;
 
-    /** Tells the files that a start reads by their paths, and that must therefore stay plain. */
+    /** Selects the files that a start reads by their paths, and that must therefore stay plain. */
     private final Predicate<String> isConfigured;
 
     /** The state of the cluster key that its places are to have. It is ahead of the live one during a renewal. */
@@ -287,13 +290,16 @@ final class StoreKeys {
         key = used.with(version);
     }
 
-    /** Has every later start seal with a prepared version, which must be durable in all places. The live key opens with it from now on, because backups need it too. */
+    /**
+     * Makes every later start seal with a prepared version, which must be durable in all places. The live key can open
+     * that version's secrets from now on, because backups need it too.
+     */
     void promote(ClusterKey version) {
         live.set(live.get().with(version));
         key = KeyVersions.sealingWith(key, version);
     }
 
-    /** Seals with the promoted version, which must be durable as such. */
+    /** Begins to seal with the promoted version. The promotion must be durable first. */
     void usePromoted() {
         live.set(KeyVersions.inUse(key));
     }
@@ -315,7 +321,7 @@ final class StoreKeys {
         return RootCredentials.find(environment, files, KeyChecks.currentRoot(metadata, key), random);
     }
 
-    /** Makes the file of the root account's pair follow the pair that the metadata have now. */
+    /** Updates the file of the root account's pair to the pair that the metadata have now. */
     void noteRoot(RootCredentials current) {
         try {
             if (current.replaceKept(files)) {

@@ -25,10 +25,13 @@ final class StoreMetadata {
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Clocks that are set by the network are put right by less. */
+    /** The metadata's time may be this far ahead of the clock without a warning. Network time corrects a clock by less. */
     private static final Duration TOLERATED_AHEAD = Duration.ofMinutes(1);
 
-    /** So much of each group is verified before the store serves, in a fraction of a second. The scrub reads the rest. */
+    /**
+     * The bytes of each group that are verified before the store serves, which takes a fraction of a second. The scrub
+     * verifies the remainder.
+     */
     private static final long VERIFIED_AT_START_BYTES = 256L << 20;
 
     private StoreMetadata() {}
@@ -106,7 +109,10 @@ final class StoreMetadata {
         }
     }
 
-    /** The time of the metadata never goes back: after a clock that was ahead was put right, it waits until the clock has caught up. */
+    /**
+     * Warns if the metadata's time is ahead of the clock. That time never goes back, so after a fast clock is
+     * corrected, it stands still until the clock catches up.
+     */
     static void warnOfTimeAhead(MetaServer meta) {
         Instant now = WallClock.SYSTEM.now();
         Instant reached = Instant.ofEpochMilli(meta.client().birthMillis(now.toEpochMilli()));
@@ -133,7 +139,10 @@ final class StoreMetadata {
         return meta.status().stream().flatMap(group -> group.failure().stream());
     }
 
-    /** A command that the rules fail on fails in every directory, and a disk that is full isn't broken. */
+    /**
+     * Whether a failure is the disk's fault. A command that the state machine fails on would fail in every directory,
+     * and a full disk is not broken.
+     */
     private static boolean isOfDisk(Throwable why) {
         return why instanceof IOException && !NoSpaceException.isBehind(why);
     }

@@ -24,7 +24,7 @@ import java.util.UUID;
 public final class StoreMigration {
     private StoreMigration() {}
 
-    /** The refusal of a start, which no repetition cures. */
+    /** The refusal to start a store that needs a migration. Repeating the start does not help. */
     public static final class DueException extends StartException {
         private DueException(MigrationPlan plan, List<String> paths) {
             super(MigrationNotice.withCommand(plan.from(), paths));
@@ -39,7 +39,7 @@ public final class StoreMigration {
         }
     }
 
-    /** Refuses an older store whose version shows only now, as in a copy that consists of logs. */
+    /** Refuses an older store whose version is known only once its metadata are open, as in a copy that consists of logs. */
     static void requireDone(MetaServer meta, List<String> paths) throws DueException {
         MigrationPlan plan = plan(meta);
         if (plan.isDue()) {
@@ -47,7 +47,7 @@ public final class StoreMigration {
         }
     }
 
-    /** The plan for the version that the files show; empty for a new store, and if none shows it. Changes nothing. */
+    /** The migration plan for the version in the store's files; empty for a new store, and if no file shows a version. Changes nothing. */
     public static Optional<MigrationPlan> stored(List<String> paths) throws StartException {
         return stored(StoreDirectories.at(paths));
     }

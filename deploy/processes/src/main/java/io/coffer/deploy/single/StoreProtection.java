@@ -36,9 +36,9 @@ final class StoreProtection {
 
     /**
      * @param configured empty if the configuration names none
-     * @param directories the number of those in the default class
+     * @param directories the number of directories in the default class
      * @param drives the result of {@link #drives}
-     * @param hasClasses whether there are others
+     * @param hasClasses whether any directory is in another class
      * @throws StartException if the store can't have the configured scheme
      */
     StoreProtection(
@@ -62,7 +62,7 @@ final class StoreProtection {
                     .orElse(ProtectionScheme.automaticCopies(counted));
         } else {
             this.scheme = ProtectionScheme.parse(configured);
-            // A store that already has the code also starts with fewer directories, because it may have lost some.
+            // A store that already uses this erasure code may have lost directories, and still starts.
             if (scheme instanceof ProtectionScheme.ErasureCoded && !isNoted()) {
                 requireDirectories(scheme, directories, hasClasses);
             }
@@ -102,14 +102,17 @@ final class StoreProtection {
         return scheme;
     }
 
-    /** Notes the scheme for the next start. Called once the store has volumes of it. */
+    /** Records the scheme for the next start. Call it once the store has volumes of that scheme. */
     void note() throws RefusedException, RequestException {
         if (!isNoted() && (noted.isPresent() || scheme instanceof ProtectionScheme.ErasureCoded)) {
             defaultPolicy.update(_ -> scheme.toString());
         }
     }
 
-    /** The line that tells an operator what the store has. Volumes from before, or of other policies, may bear fewer losses than the scheme. */
+    /**
+     * The line that describes the store's protection to an operator. Older volumes, or those of other policies, may
+     * tolerate fewer failures than the scheme.
+     */
     static String describe(
             ProtectionScheme scheme, int directories, Collection<Volume> volumes, List<DiskStatus> disks) {
         List<String> devices = disks.stream()

@@ -38,7 +38,7 @@ final class StoreRenewal implements RenewalDesk {
             "it has replaced an unfinished renewal, and waits for its command: run that again";
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
-    /** A step may wait for a disk that hangs. */
+    /** The wait for a running step at the stop. It is limited, because a step may wait for a disk that hangs. */
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
     private final RoleContext context;
@@ -158,7 +158,7 @@ final class StoreRenewal implements RenewalDesk {
         }
     }
 
-    /** Does nothing if another renewal has taken its place. */
+    /** Changes the stored renewal, unless it has reached another step or another renewal has replaced it. */
     private void change(Renewal seen, UnaryOperator<Renewal> change)
             throws RefusedException, MetadataUnavailableException {
         stored.update(now ->

@@ -39,7 +39,7 @@ public final class StoreRestore {
     private final RestoreSource backup;
     private final Map<String, String> environment;
 
-    /** @param paths all directories of the store, new ones in the place of lost ones */
+    /** @param paths all directories of the store, with new directories in place of lost ones */
     public StoreRestore(List<String> paths, RestoreSource backup, Map<String, String> environment)
             throws StartException {
         for (String path : paths) {
@@ -113,7 +113,10 @@ public final class StoreRestore {
         restore();
     }
 
-    /** The first one whose disk is there, or any: a store may have lost them all. */
+    /**
+     * The directory that receives the metadata: the first that still has its chunks, or simply the first if the store
+     * has lost all disks.
+     */
     private StoreDirectory holder() {
         return directories.stream()
                 .filter(directory -> directory.clusterOfChunks().isPresent())
@@ -205,7 +208,7 @@ public final class StoreRestore {
         keys.repair();
     }
 
-    /** Lists the disks. It holds the disks' locks meanwhile: a server that still uses them is in the way. */
+    /** Lists the chunks on the disks. It holds the disks' locks meanwhile, so it fails if a server still uses them. */
     private void survey(RestoredMetadata states, StoreDirectory.Identity identity) throws StartException, IOException {
         List<DiskConfig> disks = directories.stream()
                 .filter(directory -> directory.clusterOfChunks().isPresent())

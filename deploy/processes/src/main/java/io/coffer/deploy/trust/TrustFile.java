@@ -48,7 +48,7 @@ public final class TrustFile {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** Dataservers are not told of changes. */
+    /** The interval at which a dataserver polls the roots, because dataservers are not notified of changes. */
     private static final Duration DATASERVER_INTERVAL = Duration.ofSeconds(30);
 
     private static final Pattern CERTIFICATE =

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code coffer bench}: exits with 1 if nothing succeeded or the server gave something wrong for right. */
+/** {@code coffer bench}. It exits with 1 if no operation succeeded, or if the server reported success with wrong data. */
 @Command(
         name = "bench",
         description = "Benchmark an S3 endpoint, or check this host's disks or network.",
@@ -192,7 +192,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
-    /** A size as people write it. */
+    /** Parses a size with a unit. */
     static final class Size implements ITypeConverter<DataSize> {
         @Override
         public DataSize convert(String value) {
@@ -204,7 +204,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    /** A duration as people write it. */
+    /** Parses a duration with a unit. */
     static final class Time implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String value) {

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 
 /**
- * One run: prepares, warms up, measures. One thread per connection, each blocking in its own socket; what they share they
- * touch once per operation.
+ * One benchmark run, which prepares the objects, warms up and measures. Each connection has a thread that blocks on its
+ * own socket. The threads touch shared state only once per operation.
  */
 final class BenchRun {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
@@ -53,7 +53,7 @@ final class BenchRun {
         this.live = live;
         this.seeds = new SplittableRandom(clock.millis());
         this.acknowledged = new AtomicLongArray(settings.objects());
-        // Later runs on the same keys must not look older.
+        // Sequence numbers start from the clock, so that a later run on the same keys writes higher ones.
         this.firstSequence = clock.millis() * 1000;
         this.sequence = new AtomicLong(firstSequence);
         this.left = new AtomicLong(Long.MAX_VALUE);
@@ -79,7 +79,7 @@ final class BenchRun {
 
     private void prepare() throws IOException, InterruptedException {
         try (S3Client client = new S3Client(settings, clock)) {
-            // Whoever made the last made all, unless they have been deleted since.
+            // The objects are created in order, so if the last exists, all do, unless some were deleted since.
             if (settings.workload() != Workload.DELETE && client.exists(settings.key(settings.objects() - 1))) {
                 return;
             }
@@ -163,7 +163,7 @@ final class BenchRun {
                 }
             }
         } catch (IOException e) {
-            // closing what is closed already
+            // Only closing the client can fail here, and the worker is done with it.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -171,7 +171,7 @@ final class BenchRun {
         }
     }
 
-    /** Returns whether there is more to do. */
+    /** Runs one operation, and returns whether there is more to do. */
     private static boolean once(S3Client client, Tally tally, Step step, SplittableRandom random, boolean counts)
             throws InterruptedException {
         long begin = System.nanoTime();
@@ -195,7 +195,7 @@ final class BenchRun {
         return true;
     }
 
-    /** Waits for the workers' end, or ends them at the deadline; says every second how it goes. */
+    /** Waits for the workers to finish, or stops them at the deadline. It prints the progress every second. */
     private Tally watch(String name, List<Tally> tallies, long endNanos) throws InterruptedException {
         long begin = System.nanoTime();
         long before = 0;
@@ -275,9 +275,8 @@ final class BenchRun {
     private long get(S3Client client, int index) throws IOException, S3Client.FailedException {
         long atLeast = acknowledged.get(index);
         long found = client.get(settings.key(index));
-        // Writes at the same time may end in either order, so only this can be told: once a write of this run was
-        // acknowledged,
-        // no read may find one from before it.
+        // Concurrent writes may finish in either order, so only one rule can be checked: once a write of this run is
+        // acknowledged, no read may return a body from an earlier run.
         if (found >= 0 && atLeast > 0 && found < firstSequence) {
             throw new S3Client.FailedException("StaleRead");
         }

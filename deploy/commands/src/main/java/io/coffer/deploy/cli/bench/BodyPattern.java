@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
 /**
- * Bodies that prove themselves: every byte follows from the key, the sequence number of the write, and the length. Thread-safe.
+ * Generates self-verifying bodies: every byte follows from the key, the sequence number of the write, and the length. Thread-safe.
  *
  * <pre>
  *   block of 4 KiB = hash of the key (8) | sequence (8) | length (8) | number of the block (8) | noise
@@ -41,9 +41,9 @@ final class BodyPattern {
         return mixed ^ mixed >>> 33;
     }
 
-    /** Fills what remains in {@code target} with the body's bytes from {@code offset}, a multiple of a block. */
+    /** Fills the remaining space of {@code target} with the body's bytes from {@code offset}, a multiple of the block size. */
     static void fill(ByteBuffer target, long keyHash, long writeSequence, long length, long offset) {
-        long sequence = length < HEAD_BYTES ? 0 : writeSequence; // no room to tell it
+        long sequence = length < HEAD_BYTES ? 0 : writeSequence; // too short for a head
         long block = offset / BLOCK_BYTES;
         while (target.hasRemaining()) {
             int bytes = Math.min(BLOCK_BYTES, target.remaining());
@@ -79,7 +79,7 @@ final class BodyPattern {
             received.clear();
         }
 
-        /** Takes what remains in the buffer. */
+        /** Consumes the buffer's remaining bytes, and checks each complete block. */
         void accept(ByteBuffer bytes) {
             while (bytes.hasRemaining()) {
                 int take = Math.min(bytes.remaining(), received.remaining());
@@ -103,7 +103,7 @@ final class BodyPattern {
             received.clear();
         }
 
-        /** Whether all bytes came and each was the right one. */
+        /** Whether the whole body has arrived and every byte was correct. */
         boolean ended() {
             if (received.position() > 0) {
                 checkBlock();
@@ -111,7 +111,7 @@ final class BodyPattern {
             return !wrong && offset == length;
         }
 
-        /** The sequence number of the write that made this body; -1 if the body is too short to tell. */
+        /** The sequence number of the write that made this body; -1 if the body is too short to contain it. */
         long sequence() {
             return sequence;
         }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** {@code coffer bench disks}: measures each disk alone, and then all together. Its files have no names, so they end with the process. */
 final class DiskCheck {
-    /** Placement avoids a disk with less, so the check must not take a disk below it. */
+    /** Placement avoids a disk with less free space than this, so the check must leave at least this much. */
     private static final int MIN_FREE_PERCENT = 10;
 
     private DiskCheck() {}

@@ -24,7 +24,10 @@ final class DiskProbe {
     private final long bytes;
     private final Threads threads;
 
-    /** Random, so that nothing can compress it. All disks share it, because they read back the bytes that it has already. */
+    /**
+     * The data that are written, which are random so that nothing can compress them. All disks share this buffer,
+     * because a read only overwrites it with the same bytes.
+     */
     private final ByteBuffer content =
             ByteBuffer.allocateDirect(STEP_BYTES + PAGE).alignedSlice(PAGE);
 

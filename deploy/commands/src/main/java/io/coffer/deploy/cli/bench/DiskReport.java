@@ -20,7 +20,7 @@ record DiskReport(List<Row> disks) implements Report {
             HardDiskModel.SEEK.toNanos() / 1e6,
             HardDiskModel.FLUSH.toNanos() / 1e6);
 
-    /** No platter turns fast enough to answer sooner. */
+    /** A disk that answers faster than this is not a hard disk, because no platter turns that fast. */
     private static final double MECHANICAL_MILLIS = 1;
 
     private static final double MIN_SHARE_TOGETHER = 0.8;

@@ -2,7 +2,7 @@ package io.coffer.deploy.cli.bench;
 
 import java.net.URI;
 
-/** Where an S3 service is. */
+/** The address of an S3 service. */
 record Endpoint(String host, int port, boolean secure) {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;

@@ -31,7 +31,7 @@ final class PreparedRequests {
         TRAILING_CHECKSUM
     }
 
-    /** @param head up to and without the empty line */
+    /** @param head the request line and the headers, without the empty line */
     @SuppressWarnings("ArrayRecordComponent") // requests are never compared
     record Request(String head, byte[] body) {}
 

@@ -16,7 +16,7 @@ import java.util.List;
 final class S3Client implements Closeable {
     private static final String EMPTY_SHA256 = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
-    /** The most of an answer that is kept to be looked at: a page of 1,000 keys with all their elements fits. */
+    /** The limit of bytes kept of a response body for parsing. A page of 1,000 keys with all their elements fits. */
     private static final int MAX_TEXT_BYTES = 4 << 20;
 
     private static final S3Connection.BodySource NO_BODY = (_, _) -> {};
@@ -40,7 +40,7 @@ final class S3Client implements Closeable {
                 settings.credentials(), settings.region(), settings.endpoint().authority());
     }
 
-    /** Makes the bucket unless it is there. */
+    /** Creates the bucket unless it exists. */
     void createBucket() throws IOException, FailedException {
         String path = path("");
         if (send("HEAD", path, "", "", 0, NO_BODY, EMPTY_SHA256, true).ok()) {
@@ -55,7 +55,7 @@ final class S3Client implements Closeable {
         return response.ok() && response.length() == settings.size();
     }
 
-    /** Writes a body that proves itself. */
+    /** Writes an object with a self-verifying {@link BodyPattern}. */
     void put(String key, long sequence) throws IOException, FailedException {
         long hash = BodyPattern.hash(key);
         long size = settings.size();
@@ -120,11 +120,10 @@ final class S3Client implements Closeable {
     }
 
     /**
-     * A page of keys.
+     * Lists one page of keys.
      *
-     * @param token where the last page ended, or empty
-     *
-     * @return where this one ends, or empty at the last
+     * @param token the continuation token of the previous page; empty for the first page
+     * @return the token for the next page; empty after the last page
      */
     String list(String token) throws IOException, FailedException {
         StringBuilder query = new StringBuilder();
@@ -224,9 +223,9 @@ final class S3Client implements Closeable {
         connection.close();
     }
 
-    /** The server answered something else than success, or something wrong. */
+    /** The server answered with an error, or with wrong data. */
     static final class FailedException extends Exception {
-        /** @param code S3's, or one of ours: WrongBytes, WrongLength, WrongETag, StaleRead */
+        /** @param code an error code of S3, or one of the benchmark's own: WrongBytes, WrongLength, WrongETag, StaleRead */
         FailedException(String code) {
             super(code, null, false, false);
         }
@@ -235,7 +234,7 @@ final class S3Client implements Closeable {
             return String.valueOf(getMessage());
         }
 
-        /** Whether the server said success and it wasn't. */
+        /** Whether the server reported success, but returned wrong or stale data. */
         boolean isLie() {
             return code().startsWith("Wrong") || code().startsWith("Stale");
         }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that makes itself again when it is gone. HTTP/1.1 as far as S3 servers speak it. Used by one thread. */
+/** An HTTP/1.1 connection that reconnects when it is closed. It implements only the subset that S3 servers use. Used by one thread. */
 final class S3Connection implements Closeable {
     /** Large enough that a body costs few system calls. */
     private static final int BUFFER_BYTES = 256 * 1024;
@@ -17,7 +17,7 @@ final class S3Connection implements Closeable {
 
     /** Makes a request's body. */
     interface BodySource {
-        /** Fills what remains in the buffer with the bytes from an offset, which is a multiple of {@value BodyPattern#BLOCK_BYTES}. */
+        /** Fills the buffer's remaining space with the bytes from an offset, which is a multiple of {@value BodyPattern#BLOCK_BYTES}. */
         void fill(ByteBuffer target, long offset);
     }
 
@@ -52,9 +52,10 @@ final class S3Connection implements Closeable {
     }
 
     /**
-     * One request and its response. A kept connection that the server has closed meanwhile is made again, once.
+     * Sends one request and reads its response. If the server has closed a kept connection meanwhile, it reconnects
+     * once.
      *
-     * @param head up to and without the empty line
+     * @param head the request line and the headers, without the empty line
      */
     Response exchange(String head, long bodyLength, BodySource body, BodySink sink, boolean headOnly)
             throws IOException {

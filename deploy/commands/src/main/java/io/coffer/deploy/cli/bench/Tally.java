@@ -54,7 +54,7 @@ final class Tally {
         return errors;
     }
 
-    /** Whether the server gave something wrong for right. */
+    /** Whether the server reported success for any operation that returned wrong or stale data. */
     boolean lied() {
         return lied;
     }

@@ -17,11 +17,11 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class UsualTraffic {
 
-    /** An object that is stored with its metadata, one in a small extent, and one of many pieces. */
+    /** Read-heavy traffic on three objects: an inline object, one in a small extent, and one of many pieces. */
     public static final UsualTraffic READS =
             new UsualTraffic(new Kind(4 << 10, 200), new Kind(20 << 10, 40), new Kind(1200 << 10, 1));
 
-    /** The same objects with few reads, because most of a cluster's code serves writes. */
+    /** The objects of {@link #READS} with few reads, because most of a cluster's code serves writes. */
     public static final UsualTraffic WRITES =
             new UsualTraffic(new Kind(4 << 10, 8), new Kind(20 << 10, 3), new Kind(1200 << 10, 1));
 
@@ -97,7 +97,7 @@ public final class UsualTraffic {
                 (target, offset) -> target.put(request.body(), (int) offset, target.remaining()),
                 _ -> {},
                 request.head().startsWith("HEAD"));
-        // A conflict is left by an earlier attempt to create the bucket.
+        // 409 means that an earlier attempt has already created the bucket.
         if (!response.ok() && response.status() != 503 && response.status() != 409) {
             throw new IOException("HTTP " + response.status() + " for "
                     + request.head().lines().findFirst().orElseThrow());

@@ -18,15 +18,15 @@ interface Wire extends Closeable {
     /** As {@link SocketChannel#read(ByteBuffer)}. */
     int read(ByteBuffer target) throws IOException;
 
-    /** Writes all that remains. */
+    /** Writes all remaining bytes of the buffer. */
     void write(ByteBuffer source) throws IOException;
 
-    /** @param insecure whether any certificate will do */
+    /** @param insecure whether any certificate is accepted */
     static Wire connect(Endpoint endpoint, boolean insecure) throws IOException {
         return endpoint.secure() ? new Tls(endpoint, insecure) : new Plain(endpoint);
     }
 
-    /** Without copies: the buffers are direct. */
+    /** A plain TCP connection. It copies no bytes, because the buffers are direct. */
     final class Plain implements Wire {
         private final SocketChannel channel;
 
@@ -53,7 +53,7 @@ interface Wire extends Closeable {
         }
     }
 
-    /** By the JDK. */
+    /** A TLS connection over the JDK's {@code SSLSocket}. */
     final class Tls implements Wire {
         private static final int COPY_BYTES = 16 * 1024;
 

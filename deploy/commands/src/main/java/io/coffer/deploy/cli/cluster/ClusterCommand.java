@@ -250,7 +250,7 @@ public final class ClusterCommand extends CommandFamily {
         LocalCluster open(String dir, String launcher) throws IOException;
     }
 
-    /** For an action without a table as its result. Its JSON is the state of the processes afterwards. */
+    /** Runs an action that prints no table. With {@code --json}, it prints the state of the processes afterwards. */
     private int silently(Action action) {
         return with(cluster -> {
             action.run(cluster);
@@ -287,7 +287,7 @@ public final class ClusterCommand extends CommandFamily {
         return FAILED;
     }
 
-    /** The script that runs this program names itself; it runs the processes too. */
+    /** The path of the launcher script, which passes it in a system property. The cluster's processes are started with that script too. */
     private static String launcher() throws StartException {
         String launcher = System.getProperty("coffer.launcher", "");
         if (launcher.isEmpty()) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The processes of a cluster on this host and where they listen, as {@code cluster.json} keeps them: restarts change nothing. */
+/** The processes of a cluster on this host and their addresses. They are stored in {@code cluster.json}, so a restart keeps them. */
 record ClusterLayout(List<ClusterNode> nodes) {
     private static final String FILE = "cluster.json";
     private static final int MAX_FILE_BYTES = 1 << 20;
@@ -22,7 +22,7 @@ record ClusterLayout(List<ClusterNode> nodes) {
         nodes = List.copyOf(nodes);
     }
 
-    /** How many processes of each kind, and the first gateway's port; each gateway takes two. */
+    /** The number of processes of each role, and the first gateway's port. Each gateway takes two ports. */
     record Size(int metaservers, int dataservers, int gateways, int s3Port, boolean combined) {
         Size(int metaservers, int dataservers, int gateways, int s3Port) {
             this(metaservers, dataservers, gateways, s3Port, false);
@@ -34,7 +34,7 @@ record ClusterLayout(List<ClusterNode> nodes) {
         }
     }
 
-    /** Places the processes; {@code ports} gives free ones. */
+    /** Lays out the processes of a new cluster, with free ports from {@code ports}. */
     static ClusterLayout of(Size size, FreePorts ports) throws IOException {
         List<ClusterNode> nodes = new ArrayList<>();
         for (int i = 1; i <= size.metaservers(); i++) {
@@ -79,10 +79,10 @@ record ClusterLayout(List<ClusterNode> nodes) {
     }
 
     /**
-     * Places one more process.
+     * Assigns addresses to one more process.
      *
-     * @param name its own
-     * @param ports gives free ones
+     * @param name the name of the new process
+     * @param ports supplies free ports
      */
     ClusterNode next(String name, Node.Role role, FreePorts ports) throws IOException {
         return new ClusterNode(

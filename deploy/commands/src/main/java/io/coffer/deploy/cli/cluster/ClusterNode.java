@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * A process of a cluster on this host.
  *
- * @param name and that of its directory
+ * @param name the name of the process and of its directory
  * @param address where it serves: S3 for a gateway
  * @param peerAddress the address of a metaserver's Raft groups; empty for other roles
  * @param adminAddress the address of its admin interface, or of its health and metrics
@@ -56,7 +56,7 @@ record ClusterNode(
         return gateway().orElse(this).address();
     }
 
-    /** The command that runs it, which is also what its role is called. */
+    /** The subcommand that runs the process, which is also the name of its role. */
     String command() {
         return isCombined() ? "node" : role.word();
     }

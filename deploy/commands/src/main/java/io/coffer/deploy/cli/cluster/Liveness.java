@@ -5,8 +5,9 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Whether processes run that aren't children of this one. One that has ended stays in Linux' table until its parent has asked how: if that
- * is gone too, until the first process of the container does, which may be seconds later, or never.
+ * Checks whether processes that are not children of this one still run. An ended process stays in Linux's process table
+ * as a zombie until its parent reaps it. If the parent is gone too, the container's first process does that, which may
+ * be seconds later or never.
  */
 public final class Liveness {
     private static final Duration POLL = Duration.ofMillis(50);
@@ -17,7 +18,7 @@ public final class Liveness {
         return process.isAlive() && !isZombie(process.pid());
     }
 
-    /** Returns whether it ended within the time. */
+    /** Waits for a process to end, and returns whether it did so in time. */
     public static boolean awaitEnd(ProcessHandle process, Duration atMost) throws InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();
         while (isAlive(process)) {

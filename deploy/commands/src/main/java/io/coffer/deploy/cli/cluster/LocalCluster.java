@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 final class LocalCluster implements AutoCloseable {
     private static final String LOCK = "lock";
 
-    /** Nine JVMs on two busy cores take their time. */
+    /** The limit for a process to become ready. It is long, because nine JVMs start slowly on two busy cores. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
@@ -54,12 +54,12 @@ final class LocalCluster implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Has long work report its steps. */
+    /** Sets the receiver of progress lines during long operations. */
     void showProgress(Consumer<String> line) {
         progress = line;
     }
 
-    /** For a command that changes something; others of its kind are kept out meanwhile. */
+    /** Opens the cluster for a command that changes it. The directory's lock keeps other such commands out. */
     static LocalCluster open(String dir, String launcher) throws IOException {
         String path = DirectoryNames.canonical(dir);
         FileSystem directory = at(path);
@@ -67,7 +67,7 @@ final class LocalCluster implements AutoCloseable {
         return new LocalCluster(directory, path, launcher, directory.lock(LOCK));
     }
 
-    /** For a command that only looks. */
+    /** Opens the cluster for a command that only reads, without taking the lock. */
     static LocalCluster look(String dir, String launcher) throws IOException {
         String path = DirectoryNames.canonical(dir);
         return new LocalCluster(at(path), path, launcher, () -> {});
@@ -87,7 +87,7 @@ final class LocalCluster implements AutoCloseable {
         return ClusterLayout.read(directory);
     }
 
-    /** A process and what it does. */
+    /** A process and its state, as one line of the status. */
     record Line(ClusterNode node, Optional<Long> pid, NodeProcess.State state) {}
 
     List<Line> status() throws IOException, StartException {
@@ -108,8 +108,8 @@ final class LocalCluster implements AutoCloseable {
     record Started(RootCredentials root, List<String> removed, List<String> deleted) {}
 
     /**
-     * Founds the cluster if there is none yet, and starts what doesn't run. Returns when every process is ready, but for those of nodes that were
-     * removed.
+     * Founds the cluster if there is none yet, and starts the processes that are not running. Returns when every
+     * process is ready, except those of removed nodes.
      */
     Started start(ClusterLayout.Size size, String protection, Map<String, String> environment)
             throws IOException, StartException, InterruptedException, AdminFailure {
@@ -158,7 +158,7 @@ final class LocalCluster implements AutoCloseable {
             }
         }
         root.replaceKept(directory);
-        // Some were ready before they heard of it.
+        // A process may have become ready before it learned that its node was removed.
         List<String> removed = processes.stream()
                 .filter(NodeProcess::wasRemoved)
                 .map(process -> process.node().name())
@@ -167,7 +167,7 @@ final class LocalCluster implements AutoCloseable {
                 root, removed, deleted.stream().map(ClusterNode::name).toList());
     }
 
-    /** A pair is only made for a new cluster: it would replace the one that the clients of an existing one have. */
+    /** Finds the root key pair. One is generated only for a new cluster, because it would replace the pair that existing clients use. */
     private RootCredentials rootPair(Map<String, String> environment) throws IOException, StartException {
         ClusterLayout layout = layout();
         if (!RootCredentials.areKnown(environment, directory)
@@ -180,7 +180,10 @@ final class LocalCluster implements AutoCloseable {
         return RootCredentials.find(environment, directory, new SecureRandom());
     }
 
-    /** Without this the first metaserver would found another cluster beside the data of the old one. */
+    /**
+     * Refuses a start if all metaservers have lost their directories. The first one would otherwise found a new cluster
+     * beside the old data.
+     */
     private static void requireMetadata(NodeFiles files, ClusterLayout layout) throws IOException, StartException {
         if (files.joined(layout.of(Node.Role.METASERVER)).isEmpty()
                 && !files.joined(layout.nodes()).isEmpty()) {
@@ -237,7 +240,7 @@ final class LocalCluster implements AutoCloseable {
         for (ClusterNode node : metaservers.subList(1, metaservers.size())) {
             files.forgetIdentity(node);
         }
-        // The restore has told them to end.
+        // The restore has already made the gateways shut down, so this waits until they are gone.
         for (ClusterNode node : layout.of(Node.Role.GATEWAY)) {
             process(node).terminate(STOP_TIMEOUT);
         }
@@ -291,7 +294,7 @@ final class LocalCluster implements AutoCloseable {
         return made;
     }
 
-    /** Stops everything: gateways first, so that they still find what they need for the requests in flight. */
+    /** Stops all processes. Gateways stop first, because their requests in flight need the other roles. */
     void stop() throws IOException, StartException, InterruptedException {
         ClusterLayout layout = layout();
         for (Node.Role role : List.of(Node.Role.GATEWAY, Node.Role.DATASERVER, Node.Role.METASERVER)) {
@@ -333,7 +336,7 @@ final class LocalCluster implements AutoCloseable {
         process.awaitReady(READY_TIMEOUT);
     }
 
-    /** Adds a node to the cluster, which runs. Returns when its process is ready; a metaserver then gets the metadata. */
+    /** Adds a node to the running cluster. Returns when its process is ready; a metaserver receives the metadata afterwards. */
     ClusterNode add(Node.Role role, Map<String, String> environment)
             throws IOException, StartException, InterruptedException, AdminFailure {
         ClusterLayout before = separateLayout("add");
@@ -365,7 +368,7 @@ final class LocalCluster implements AutoCloseable {
         return added;
     }
 
-    /** The two ports behind those of the last gateway, if they are free. */
+    /** Supplies the two ports after those of the last gateway if they are free, and otherwise any free ports. */
     private static ClusterLayout.FreePorts behindGateways(ClusterLayout layout, Set<Integer> taken) {
         int last = layout.of(Node.Role.GATEWAY).stream()
                 .mapToInt(gateway -> HostPort.parse(gateway.adminAddress()).port())
@@ -378,8 +381,9 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Neither a process nor the files of a former one have it. The directories of removed nodes stay, and those of lost nodes may be gone. A
-     * directory that has only a mounted disk is waiting for its node.
+     * Finds a name that neither a process nor the files of a former process use. The directories of removed nodes stay,
+     * and those of lost nodes may be gone. A directory that has only a mounted disk is waiting for its node, so its
+     * name is free.
      */
     private String freeName(ClusterLayout layout, Node.Role role) throws IOException {
         List<String> taken = layout.nodes().stream().map(ClusterNode::name).toList();
@@ -415,7 +419,7 @@ final class LocalCluster implements AutoCloseable {
             if (members.has(removed)) {
                 members.empty(removed);
                 if (removed.role() == Node.Role.GATEWAY) {
-                    // In good order: it finishes what it is doing.
+                    // The gateway stops gracefully, so that it finishes its requests in flight.
                     process(removed).terminate(STOP_TIMEOUT);
                     members.awaitAbsence(removed, STOP_TIMEOUT);
                 }
@@ -429,7 +433,7 @@ final class LocalCluster implements AutoCloseable {
         return directory.exists(name);
     }
 
-    /** A process with the admin interface that is ready, but for the named one. */
+    /** Finds a ready process that serves the admin API, other than the named one. */
     private ClusterNode running(ClusterLayout layout, String except) throws IOException, StartException {
         for (Node.Role role : List.of(Node.Role.METASERVER, Node.Role.GATEWAY)) {
             for (ClusterNode node : layout.of(role)) {

@@ -11,7 +11,7 @@ import java.util.Set;
 public final class LoopbackPorts {
     private static final int FIRST_PORT = 12_000;
 
-    /** Linux' first ephemeral port, unless told otherwise. */
+    /** The first ephemeral port in Linux's default configuration. */
     private static final int FIRST_SYSTEM_PORT = 32_768;
 
     private static final int PORT_TRIES = 1000;
@@ -19,8 +19,8 @@ public final class LoopbackPorts {
     private LoopbackPorts() {}
 
     /**
-     * Not one that the system would choose: those also go to connections, and one of these could have it just when a process
-     * that was killed is started again.
+     * Finds a free port below the ephemeral range. An ephemeral port could be taken by an outgoing connection just when
+     * a killed process is started again.
      */
     public static int free(Set<Integer> taken) throws IOException {
         Random random = new SecureRandom();

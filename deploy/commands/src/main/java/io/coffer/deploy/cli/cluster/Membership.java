@@ -26,7 +26,7 @@ final class Membership implements AutoCloseable {
 
     private final AdminClient client;
 
-    /** @param asked a process that runs and has the admin interface */
+    /** @param asked a running process that serves the admin API */
     Membership(ClusterNode asked, RootCredentials root) {
         this(asked, root, System.getenv());
     }

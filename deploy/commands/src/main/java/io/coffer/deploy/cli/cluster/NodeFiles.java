@@ -51,11 +51,11 @@ final class NodeFiles {
         if (!token.isEmpty()) {
             put(node, TOKEN, token + "\n");
         }
-        // The last one: where it is, the others are.
+        // The configuration is written last, so its presence shows that the other files exist.
         put(node, CONFIG, text(node, token.isEmpty(), protection));
     }
 
-    /** Gives a node that has a configuration a new token. One that founded the cluster joins like any other from now on. */
+    /** Gives a new token to a node that is already configured. If the node founded the cluster, it joins like any other from now on. */
     void invite(ClusterNode node, String token) throws IOException {
         put(node, TOKEN, token + "\n");
         String text = read(node);
@@ -80,7 +80,7 @@ final class NodeFiles {
         }
     }
 
-    /** Those of the nodes that have an identity in the cluster. */
+    /** Returns those of the nodes that have joined the cluster, and so have an identity. */
     List<ClusterNode> joined(List<ClusterNode> nodes) throws IOException, StartException {
         List<ClusterNode> joined = new ArrayList<>();
         for (ClusterNode node : nodes) {
@@ -92,8 +92,8 @@ final class NodeFiles {
     }
 
     /**
-     * The dataservers whose directories were deleted. While a cluster is founded, all configurations are written before a second node joins, so one
-     * that is missing afterwards was there once.
+     * The dataservers whose directories were deleted. At the founding, all configurations are written before a second
+     * node joins, so a configuration that is missing after that must have been deleted.
      */
     List<ClusterNode> deleted() throws IOException, StartException {
         List<ClusterNode> deleted = new ArrayList<>();
@@ -109,12 +109,12 @@ final class NodeFiles {
         return NodeIdentity.load(keys(node));
     }
 
-    /** For a metaserver that a restore has removed from the cluster. */
+    /** Deletes the identity of a metaserver that a restore has removed from the cluster. */
     void forgetIdentity(ClusterNode node) throws IOException, StartException {
         keys(node).deleteRecursively(NodeIdentity.FILE);
     }
 
-    /** An operator may have given a metaserver another directory. */
+    /** A node's key directory according to its configuration, because an operator may have given a metaserver another directory. */
     private FileSystem keys(ClusterNode node) throws IOException, StartException {
         if (node.isCombined()) {
             try {
@@ -130,14 +130,17 @@ final class NodeFiles {
                 : directory.subdirectory(node.name() + "/data/keys");
     }
 
-    /** The line with those that the processes ask first. */
+    /** The configuration line with the metaservers that a process contacts first. */
     private static String metaservers(ClusterLayout layout) {
         return layout.of(Node.Role.METASERVER).stream()
                 .map(metaserver -> "\"" + metaserver.address() + "\"")
                 .collect(Collectors.joining(", ", "  metaservers: [", "]\n"));
     }
 
-    /** After a metaserver came or went: names those of today to all, for their next starts, but where an operator has written others. */
+    /**
+     * Writes the current list of metaservers into every configuration after one was added or removed. It applies from
+     * the next start. A list that an operator has edited stays as it is.
+     */
     void renewMetaservers(ClusterLayout before) throws IOException {
         for (ClusterNode node : layout.nodes()) {
             if (!exist(node)) {

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of a cluster on this host, known by the file {@code pid}, which also holds when it was started: a number alone may mean
- * another process by now.
+ * One process of a cluster on this host. The file {@code pid} identifies it by its id and its start time, because the
+ * id alone may have been reused by another process.
  */
 final class NodeProcess {
     private static final String PID = "pid";
@@ -31,7 +31,7 @@ final class NodeProcess {
     private static final Pattern PID_FORM = Pattern.compile("(\\d+) (\\d+)\n");
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** How far the system's idea of a start may be from one call to the next. */
+    /** The amount by which the start time that the system reports for a process may vary between calls. */
     private static final long START_TOLERANCE_MILLIS = 2_000;
 
     /** The current state of the process. */
@@ -51,8 +51,8 @@ final class NodeProcess {
     private @Nullable Process started;
 
     /**
-     * @param directory the process' own
-     * @param path where that is on this host
+     * @param directory the directory of the process
+     * @param path the path of that directory on this host
      * @param launcher the program {@code coffer}
      */
     NodeProcess(ClusterNode node, FileSystem directory, String path, String launcher, MemoryBudget memory) {
@@ -125,7 +125,10 @@ final class NodeProcess {
         directory.replace(PID, (process.pid() + " " + since + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** In a session of its own where that can be had, so that a Ctrl-C meant for somebody else doesn't reach it. */
+    /**
+     * The command line of the process. It uses {@code setsid} if available, so that a Ctrl-C meant for another program
+     * does not reach it.
+     */
     private List<String> command(String config) {
         List<String> command = new ArrayList<>();
         if (new File("/usr/bin/setsid").canExecute()) {
@@ -165,7 +168,10 @@ final class NodeProcess {
         }
     }
 
-    /** Only a process that has just been started counts, because the log keeps the notice after a migration. */
+    /**
+     * Fails if the process waits for a migration. Only a process that was just started is checked, because the log
+     * keeps the notice after a migration.
+     */
     private void requireMigrated() throws IOException, StartException {
         Optional<String> notice = started == null ? Optional.empty() : MigrationNotice.in(log());
         if (notice.isPresent()) {
@@ -173,12 +179,12 @@ final class NodeProcess {
         }
     }
 
-    /** Asks it to finish what is in flight and end; waits for that. */
+    /** Asks the process to finish its requests in flight and exit, and waits until it has. */
     void terminate(Duration atMost) throws IOException, InterruptedException, StartException {
         end(ProcessHandle::destroy, atMost);
     }
 
-    /** Ends it at once, as a crash would. */
+    /** Kills the process at once, as a crash would. */
     void kill(Duration atMost) throws IOException, InterruptedException, StartException {
         end(ProcessHandle::destroyForcibly, atMost);
     }

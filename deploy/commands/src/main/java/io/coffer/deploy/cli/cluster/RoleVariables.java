@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which variables of the environment that all processes of a cluster are started in each of them gets. A process refuses what it doesn't
- * know; so it isn't given what is meant for others.
+ * Filters the environment for each process of a cluster. All start from the same environment, but a process refuses
+ * variables that it does not know, so it must not get those of other roles.
  */
 final class RoleVariables {
     private RoleVariables() {}

@@ -59,7 +59,7 @@ public final class PodCommand implements Callable<Integer> {
     private static final String VOLUME_ID = NODE + "/volume-id";
     private static final String OUTPUT = "/run/coffer";
 
-    /** The chart's value {@code recovery} makes this file. */
+    /** The file that marks a recovery. The chart creates it from its value {@code recovery}. */
     private static final String RECOVERY = "config/recovery";
 
     private static final String GIVEN_TOKEN = "given-token";
@@ -68,10 +68,13 @@ public final class PodCommand implements Callable<Integer> {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
-    /** The wait for a person may take days, and each refusal is audited. */
+    /** The pause after a refusal that needs a person's approval or code. The wait may take days, and each refusal is audited. */
     private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5);
 
-    /** The server's container may wait long for its image, and this command is not repeated when that container restarts. */
+    /**
+     * The lifetime of a join token. The server's container may wait long for its image, and this command is not
+     * repeated when that container restarts.
+     */
     private static final String TOKEN_LIFE = "24h";
 
     private final SecureRandom random = new SecureRandom();
@@ -116,7 +119,10 @@ public final class PodCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** The server would exit at once with an older store, and leave no container in which an operator could migrate it. */
+    /**
+     * Waits until an operator has migrated an older store. The server would exit at once with such a store, and leave
+     * no container in which to run the migration.
+     */
     void awaitMigration(List<String> store, Consumer<String> log) throws InterruptedException {
         Optional<MigrationPlan> due = storedPlan(store).filter(MigrationPlan::isDue);
         if (due.isPresent()) {
@@ -207,7 +213,7 @@ public final class PodCommand implements Callable<Integer> {
         return HexFormat.of().formatHex(data.readSmall(VOLUME_ID, ID_BYTES));
     }
 
-    /** Only a member of a cluster listens for Raft, and it does so without a majority too. */
+    /** Whether a peer accepts Raft connections. Only a member of a cluster does, and it does so even without a majority. */
     private boolean isMember(String peer) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(peer, defaults.raft().address().port()), CONNECT_TIMEOUT_MILLIS);

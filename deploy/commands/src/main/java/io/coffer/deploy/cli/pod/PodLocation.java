@@ -68,7 +68,7 @@ final class PodLocation {
         return value;
     }
 
-    /** A node's name may be longer than a part of a location. */
+    /** The host part of the location. The name of a Kubernetes node may be too long for it. */
     private String host() {
         if (node.length() <= MAX_PART) {
             return node;

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class SharedSecret {
     private static final int CONFLICT = 409;
 
-    /** A conflict means that another pod has added values, which happens only a few times. */
+    /** The limit of attempts after conflicts. A conflict means that another pod has added values, which happens only a few times. */
     private static final int ATTEMPTS = 10;
 
     private final ApiServer api;

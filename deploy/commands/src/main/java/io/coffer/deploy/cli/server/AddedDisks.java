@@ -21,7 +21,7 @@ final class AddedDisks {
     /** The time between two calls of {@link #look}. */
     static final Duration PERIOD = Duration.ofSeconds(1);
 
-    /** The same in {@link #follow}, whose thread wakes for nothing else. */
+    /** The poll interval of {@link #follow}. It is longer than {@link #PERIOD}, because that thread wakes for nothing else. */
     private static final Duration FOLLOW_EVERY = Duration.ofSeconds(3);
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -42,7 +42,7 @@ final class AddedDisks {
     private long modified = -1;
     private List<String> listed = List.of();
 
-    /** Those of the previous look, so that each is logged once. */
+    /** The problems found by the previous poll, so that each is logged only once. */
     private Set<String> problems = Set.of();
 
     AddedDisks(String file, List<String> used, Source source) {
@@ -51,7 +51,7 @@ final class AddedDisks {
         this.source = source;
     }
 
-    /** Looks now and then, until the thread is interrupted. */
+    /** Polls the configuration file until the thread is interrupted. */
     void follow(ConfiguredDisks target) throws InterruptedException {
         while (true) {
             Thread.sleep(FOLLOW_EVERY);
@@ -119,7 +119,7 @@ final class AddedDisks {
         }
     }
 
-    /** A disk that hangs must not keep its replacement out. */
+    /** Resolves the links in a path, with a timeout, so that a hanging disk cannot prevent the addition of its replacement. */
     private static String withoutLinks(String path) {
         try {
             return new IsolatedCalls("added-disks", PATIENCE).call(() -> DirectoryNames.canonical(path));

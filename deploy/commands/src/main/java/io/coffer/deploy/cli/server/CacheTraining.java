@@ -5,13 +5,19 @@ import java.lang.ProcessBuilder.Redirect;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the class cache of a checkout made while its first server runs. Only {@code ./coffer} asks for that; a release comes with its caches. */
+/**
+ * Builds the class cache of a checkout in the background while its first server runs. Only {@code ./coffer} requests
+ * this, because a release ships with its caches.
+ */
 final class CacheTraining {
     private static final Logger LOG = LoggerFactory.getLogger(CacheTraining.class);
 
     private CacheTraining() {}
 
-    /** The script ends with its standard input, which the kernel closes however this process ends. */
+    /**
+     * Starts the training script if the launcher has named one. The script ends with its standard input, which the
+     * kernel closes however this process ends.
+     */
     static void startIfAsked() {
         String script = System.getProperty("coffer.training");
         if (script == null) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code coffer hardware}: the hardware agent, until it is told to stop. */
+/** {@code coffer hardware}: runs the hardware agent until a signal stops it. */
 @Command(
         name = "hardware",
         description =

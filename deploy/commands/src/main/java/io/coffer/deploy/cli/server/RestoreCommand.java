@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code coffer restore}: brings the metadata of a store back that has lost them. */
+/** {@code coffer restore}: restores the lost metadata of a store from a backup. */
 @Command(
         name = "restore",
         description =

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code coffer node}, {@code metaserver}, {@code dataserver} and {@code gateway}: one process of a cluster, until it is told to stop. */
+/** {@code coffer node}, {@code metaserver}, {@code dataserver} and {@code gateway}: run one process of a cluster until a signal stops it. */
 public final class RoleCommands {
     private static final String NAME_TAKEN =
             "If this host has started from an old image of its system disk, that image is outdated: reinstall the host, and run a new join line on it. Otherwise give it another name";
@@ -52,7 +52,7 @@ public final class RoleCommands {
 
     private RoleCommands() {}
 
-    /** The steps that all of them share. */
+    /** The steps that these commands share. */
     abstract static class Role<C extends Record, P extends RoleProcess> implements Callable<Integer> {
         private final Class<C> type;
 
@@ -69,7 +69,7 @@ public final class RoleCommands {
         abstract P start(C config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException;
 
-        /** Destroys the keys of the stopped process, if its host was removed in order. */
+        /** Destroys the keys of the stopped process, if its host was removed in an orderly way. */
         abstract void leave(C config);
 
         /** Applies changes of the configuration file until the process ends, if the role can do so. */
@@ -130,7 +130,10 @@ public final class RoleCommands {
             }
         }
 
-        /** No restart can change that, but unlike a removed node this one keeps its keys and data. */
+        /**
+         * Whether the start failed because another node has this name. No restart can change that, but unlike a removed
+         * node, this one keeps its keys and data.
+         */
         private static boolean isNameTaken(Exception failure) {
             return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                     .anyMatch(cause -> cause instanceof RefusedException refused

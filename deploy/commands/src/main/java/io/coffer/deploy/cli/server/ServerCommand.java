@@ -33,7 +33,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code coffer server}: runs a store of one process until it is told to stop. */
+/** {@code coffer server}: runs a single-node deployment until a signal stops it. */
 @Command(
         name = "server",
         description = "Run a single-node deployment. It prints a line that begins with 'ready' when it can serve.")
@@ -43,13 +43,16 @@ public final class ServerCommand implements Callable<Integer> {
     private static final int WRONG_USAGE = 2;
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
 
-    /** Volume members that lack nothing are compared within about a second. The start does not wait for real repair. */
+    /**
+     * The time that the start waits for repair to compare the volume members. Complete members take about a second, and
+     * the start does not wait for real repair.
+     */
     private static final Duration FIRST_COMPARISON = Duration.ofSeconds(5);
 
-    /** Requests that are under way get up to 30 seconds. */
+    /** The limit for closing the store, of which requests in flight get up to 30 seconds. */
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(90);
 
-    /** Variables with the prefix of configuration keys that are none. */
+    /** The environment variables that have the prefix of configuration keys, but are not configuration keys. */
     public static final Set<String> OTHER_VARIABLES = Set.of(
             RootCredentials.ACCESS_VARIABLE,
             RootCredentials.ACCESS_VARIABLE + SecretVariable.FILE,
@@ -122,7 +125,7 @@ public final class ServerCommand implements Callable<Integer> {
             return serve(config, environment, signal);
         } catch (StartException e) {
             Journal.printError(e.getMessage());
-            // systemd repeats every start that fails otherwise.
+            // systemd restarts the service after any other exit code, which is useless before a migration.
             return e instanceof StoreMigration.DueException ? WRONG_USAGE : FAILED;
         }
     }
@@ -153,7 +156,10 @@ public final class ServerCommand implements Callable<Integer> {
         return DONE;
     }
 
-    /** Takes in added directories. When that of the metadata in use fails or hangs, the store is started again with another one: a pause of seconds, during which connections wait. */
+    /**
+     * Adds new directories to the store as they are configured. When the directory of the metadata in use fails or
+     * hangs, the store restarts from another one. That takes seconds, during which connections wait.
+     */
     private static void watchDirectories(
             CofferServer first, Optional<AddedDisks> added, Map<String, String> environment, StopSignal signal)
             throws StartException, InterruptedException {
@@ -204,7 +210,7 @@ public final class ServerCommand implements Callable<Integer> {
                 : ConfigSource.ofFile(file, environment, OTHER_VARIABLES);
     }
 
-    /** An empty file is valid, but is rarely meant. */
+    /** Warns of an empty configuration file, which is valid but rarely intended. */
     static void warnIfEmpty(@Nullable String file) throws ConfigException {
         if (file != null && ConfigSource.ofFile(file, Map.of(), Set.of()).isBlank()) {
             LoggerFactory.getLogger(ServerCommand.class)

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class StopSignal implements AutoCloseable {
     private static final int FAILED = 1;
 
-    /** Requests that are under way get up to 30 seconds of it. */
+    /** The limit for a graceful stop, of which requests in flight get up to 30 seconds. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final IntSupplier exitCode;
@@ -32,7 +32,7 @@ public final class StopSignal implements AutoCloseable {
         this.exitCode = exitCode;
     }
 
-    /** @param exitCode asked for at the end */
+    /** @param exitCode supplies the exit code when the process ends */
     public static StopSignal listen(IntSupplier exitCode) {
         StopSignal signal = new StopSignal(exitCode);
         Runtime.getRuntime().addShutdownHook(signal.hook);
@@ -40,8 +40,9 @@ public final class StopSignal implements AutoCloseable {
     }
 
     /**
-     * Takes the ports for clients from the previous process of the service, and leaves them to the next, so that connections wait during a restart.
-     * A crash leaves none: the shared address then moves away, and would leave the waiting connections behind.
+     * Inherits the listening sockets for clients from the service's previous process, and passes them to the next, so
+     * that connections wait during a restart. A crash passes none on, because the shared address then moves to another
+     * host, which would strand the waiting connections.
      */
     void passPortsOn() {
         ListeningPorts.CLIENTS.inherit(DescriptorStore.take());
@@ -61,7 +62,10 @@ public final class StopSignal implements AutoCloseable {
         Runtime.getRuntime().halt(ended ? exitCode.getAsInt() : FAILED);
     }
 
-    /** Raft and RocksDB can't be closed while their disk hangs. Everything acknowledged is durable without that. */
+    /**
+     * Runs the stop with a time limit, because Raft and RocksDB cannot be closed while their disk hangs. Everything
+     * acknowledged is durable even if they are not closed.
+     */
     private static boolean endsInTime(Runnable end) {
         Thread ending = Threads.PLATFORM.unstarted("stopping", end);
         ending.start();
@@ -76,7 +80,7 @@ public final class StopSignal implements AutoCloseable {
         return false;
     }
 
-    /** The server has started: from now on {@code end} ends it in good order. */
+    /** Marks the server as started. From now on, a signal runs {@code end} to stop it gracefully. */
     public void ends(Runnable end) {
         server = end;
     }
@@ -91,7 +95,7 @@ public final class StopSignal implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // It stops already.
+            // The JVM is already shutting down.
         }
     }
 }

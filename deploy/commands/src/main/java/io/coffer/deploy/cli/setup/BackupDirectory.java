@@ -49,7 +49,7 @@ public final class BackupDirectory implements BackupHost {
                 return Optional.empty();
             }
             Path typed = Path.of(directory).normalize();
-            // The server refuses these with its own reason.
+            // A file or a path in the state directory is left to the server, which refuses it with its own message.
             if (!typed.startsWith(files.state()) && !Files.isRegularFile(typed)) {
                 requireUsable(typed, config);
                 handOver(typed);
@@ -79,7 +79,10 @@ public final class BackupDirectory implements BackupHost {
         }
     }
 
-    /** Where the service's user may write, root changes nothing, and the server creates the directory after its own checks. */
+    /**
+     * Gives the directory to the service's user. If that user may already write there, root changes nothing, and the
+     * server creates the directory after its own checks.
+     */
     private void handOver(Path directory) throws SetupException, IOException, InterruptedException {
         Path present = present(directory);
         if (userMayWrite(present)) {
@@ -117,8 +120,9 @@ public final class BackupDirectory implements BackupHost {
     }
 
     /**
-     * The drop-in applies from the next start. Until then, the service's own mount of that drive becomes writable. A second mount, as {@code systemctl
-     * bind} makes it, would keep the drive in use after its operator has unmounted it.
+     * Makes the directory writable in the service's sandbox. The drop-in applies only from the next start, so the
+     * service's own mount of that drive is remounted writable now. A second mount, as {@code systemctl bind} makes it,
+     * would keep the drive in use after its operator has unmounted it.
      */
     private void openInService(Path typed, String process) throws SetupException, IOException, InterruptedException {
         new DiskDropIn(machine, NodeService.UNIT).allowWritesOutsideSystem();
@@ -135,7 +139,10 @@ public final class BackupDirectory implements BackupHost {
         mount(process, "remount,bind,rw,nosuid,nodev", point);
     }
 
-    /** The service is not trusted, so no program and no table from its view of the file system is used. */
+    /**
+     * Mounts in the service's namespace. The service is not trusted, so no helper program and no mount table from its
+     * file system is used.
+     */
     private void mount(String process, String options, String point) throws SetupException, InterruptedException {
         programs.run(
                 "mount",

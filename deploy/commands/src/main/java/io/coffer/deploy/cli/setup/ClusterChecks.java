@@ -16,13 +16,19 @@ import java.util.List;
 
 /** Checks a joining host against its cluster: the clock, and the names and ports in both directions. */
 final class ClusterChecks {
-    /** Far more than a synchronised clock deviates, and far less than the 15 minutes that signatures allow. */
+    /**
+     * The tolerated difference between clocks: far more than a synchronised clock deviates, and far less than the 15
+     * minutes that signatures allow.
+     */
     private static final Duration MAX_CLOCK_ERROR = Duration.ofMinutes(1);
 
-    /** The metaserver has connected before it answers, so its connection is already waiting. */
+    /** The wait for the metaserver's test connection. It is short, because the metaserver connects before it answers. */
     private static final Duration ACCEPT_TIMEOUT = Duration.ofSeconds(2);
 
-    /** If this host takes over the address of a failed one, every node of the cluster is trying to connect to it. */
+    /**
+     * The length of the accept queue. If this host takes over the address of a failed one, every node of the cluster is
+     * trying to connect to it.
+     */
     private static final int BACKLOG = 4096;
 
     private ClusterChecks() {}

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * path on the cluster map or in the configuration until nothing else is left of it, so a run can be repeated. Used by one thread.
  */
 final class DiskChange {
-    /** The service reads its configuration every few seconds, but may be restarting. */
+    /** The wait for the service to apply a change. It reads its configuration every few seconds, but may be restarting. */
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -119,7 +119,10 @@ final class DiskChange {
         return new Plan(disks, plan.old);
     }
 
-    /** The class of the disk that it replaces, or else the one that all disks of its kind on this host have. */
+    /**
+     * The class suggested for a new disk: that of the disk that it replaces, or else the class that all disks of its
+     * kind on this host share.
+     */
     private Optional<DiskClass> precedent(DiskSurvey.Verdict disk, Optional<Path> old) {
         List<DiskClass> alike = known.stream()
                 .filter(other -> survey.rotates(other.path()).equals(survey.rotates(disk)))
@@ -159,7 +162,7 @@ final class DiskChange {
         }
     }
 
-    /** Empty if an earlier run has added the new disks, and nothing is left of the old one. */
+    /** Finds the path of the disk to retire. It is empty if an earlier run has added the new disks, and nothing is left of the old disk. */
     private Optional<Path> old(String name, List<DiskSurvey.Verdict> taken)
             throws SetupException, ConfigException, IOException {
         List<Path> candidates = name.contains("/")
@@ -202,7 +205,10 @@ final class DiskChange {
         return Optional.of(path);
     }
 
-    /** The service reports the paths of its disks, and must not make root unmount any other. */
+    /**
+     * Whether a path is configured or is one of the usual mount points of disks. The service reports the paths of its
+     * disks, and must not be able to make root unmount any other path.
+     */
     private boolean isMeantForDisks(Path path) {
         return configured.containsKey(path)
                 || (path.equals(path.normalize())
@@ -224,7 +230,7 @@ final class DiskChange {
         return name.substring(colon + 1);
     }
 
-    /** Several failed disks may have had one path, but a working one comes first. */
+    /** The disks that have had a path, with a working one first. Several failed disks may have had the same path. */
     private static List<ClusterDisks.Known> at(List<ClusterDisks.Known> disks, Path path) {
         return disks.stream()
                 .filter(disk -> disk.path().equals(path))
@@ -257,7 +263,10 @@ final class DiskChange {
         return !works(disks, path) && at(disks, path).stream().anyMatch(disk -> disk.unreadable() > 0);
     }
 
-    /** A failed disk may still be readable, or may work again after a restart. */
+    /**
+     * Checks whether the old disk has the last copies of any data. A failed disk may still be readable, or may work
+     * again after a restart.
+     */
     private void checkLastCopies(List<ClusterDisks.Known> disks, Path old) throws SetupException {
         if (!givesUpLastCopies && holdsLastCopies(disks, old)) {
             throw new SetupException(old
@@ -270,8 +279,8 @@ final class DiskChange {
         for (DiskSurvey.Verdict disk : plan.disks) {
             prepare(disk);
         }
-        // The service gives a failed disk up in the same step in which it takes the new ones, and so before its path is
-        // declared free.
+        // One edit removes a failed disk and adds the new ones, so that the service releases the failed disk before its
+        // path is declared free.
         List<Path> failed = plan.old.filter(old -> !at(known, old).isEmpty() && !works(known, old)).stream()
                 .toList();
         if (unit.edit(entries(plan.directories()), entries(failed))) {
@@ -345,10 +354,10 @@ final class DiskChange {
 
     private void retire(Path old) throws SetupException, ConfigException, IOException, InterruptedException {
         List<ClusterDisks.Known> there = at(cluster.list(), old);
-        // It may have failed since the plan was made.
+        // The disk may have failed since the plan was made.
         checkLastCopies(there, old);
         if (works(there, old)) {
-            // It may have come back after its entry was removed.
+            // The disk may have come back after its entry was removed.
             unit.edit(entries(List.of(old)), List.of());
             if (!takeOutIfEmpty(there.getFirst())) {
                 return;

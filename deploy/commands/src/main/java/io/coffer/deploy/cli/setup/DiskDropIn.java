@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tells systemd about the disks of a service, in such a way that none of them can prevent its start. The package's {@code postinst} brings the
+ * Writes the systemd drop-in for the disks of a service, in such a way that none of them can prevent its start. The package's {@code postinst} brings the
  * drop-ins of earlier releases into the same form, and {@code coffer-mounts} attends to the mounts that the service waits for.
  */
 record DiskDropIn(Machine machine, String unit) {
@@ -37,7 +37,10 @@ record DiskDropIn(Machine machine, String unit) {
         HostFiles.write(file(), text, "rw-r--r--");
     }
 
-    /** Applies from the next start. It names no path, because a drive may be mounted there later, and then fail. */
+    /**
+     * Lets the service write outside the system's directories from its next start. The drop-in names no path, because a
+     * drive may be mounted there later, and then fail.
+     */
     void allowWritesOutsideSystem() throws IOException {
         HostFiles.write(file(), withLine(present(), "[Service]\n", ALL_BUT_SYSTEM), "rw-r--r--");
     }
@@ -46,7 +49,7 @@ record DiskDropIn(Machine machine, String unit) {
         return Files.exists(file()) ? Files.readString(file()) : "# The disks of this host.\n";
     }
 
-    /** The lines for the directories above the disk stay, because other disks may need them. */
+    /** Removes a disk from the drop-in. The lines for the directories above it stay, because other disks may need them. */
     void remove(Path disk) throws IOException {
         if (Files.exists(file())) {
             String text = Files.readString(file()).replace(after(disk), "").replace(readWrite(disk), "");
@@ -75,7 +78,7 @@ record DiskDropIn(Machine machine, String unit) {
         return mayFail ? ALL_BUT_SYSTEM : readWrite(top);
     }
 
-    /** Without {@code nofail}, a missing drive ends the boot in the emergency shell. */
+    /** Adds {@code nofail} to the disk's line in fstab. Without it, a missing drive ends the boot in the emergency shell. */
     private void letBootGoOnWithout(Path disk) throws IOException {
         String before = machine.read(FSTAB);
         String after = lineOf(disk, before)

@@ -84,7 +84,10 @@ final class DiskEraseCommand implements Callable<Integer> {
         dialogue.say("Name a drive by its serial number.");
     }
 
-    /** The host's lock ends with the first write, so that other disks can be added or erased during the hours that follow. */
+    /**
+     * Erases the drive. The host's lock is released after the first write, so that other disks can be added or erased
+     * during the hours that follow.
+     */
     private void erase(Dialogue dialogue) throws SetupException, IOException, InterruptedException {
         DriveErasure erasure;
         try (FileSystem.Lock _ = machine.lock(dryRun)) {

@@ -155,7 +155,7 @@ final class DiskFormatter {
         }
     }
 
-    /** The same for a disk whose file system is kept. */
+    /** Like {@link #mountPointFor}, for a disk whose file system is kept. */
     Path mountPointOfUsed(BlockDevice device, Set<Path> occupied) throws IOException {
         Optional<Path> listed = mountPointOfUuid(device.uuid());
         return listed.isPresent() ? listed.get() : firstFree(fstab(), occupied);

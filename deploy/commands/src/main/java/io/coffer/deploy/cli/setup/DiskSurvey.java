@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  * systems below {@code /disks}, and it plans to format a disk only if its serial number is named.
  */
 final class DiskSurvey {
-    /** The mounts of the system, and those with the cluster key, which must not share a drive with the objects that it opens. */
+    /**
+     * Matches the mount points of the system and those that hold the cluster key. The key must not share a drive with
+     * the objects that it decrypts.
+     */
     private static final Pattern SYSTEM_MOUNT =
             Pattern.compile("/|/(boot|efi|usr)(/.*)?|/var(/lib(/coffer(/metaserver|/gateway)?)?)?|\\[SWAP]");
 
@@ -39,11 +42,11 @@ final class DiskSurvey {
     enum Action {
         LEAVE,
         TAKE,
-        /** An earlier run has formatted it. */
+        /** The disk is only mounted, because an earlier run has formatted it. */
         MOUNT,
         FORMAT,
         WIPE,
-        /** It has data of the cluster. */
+        /** The disk is used as it is, because it has data of the cluster. */
         ADOPT;
 
         @Override
@@ -85,7 +88,7 @@ final class DiskSurvey {
     private final DiskFormatter formatter;
     private final List<BlockDevice> devices;
 
-    /** The directories of a running service, which are never looked into, because one may hang. Empty on a new host. */
+    /** The directories of a running service. They are never accessed, because one may hang. Empty on a new host. */
     private final Set<Path> inUse;
 
     DiskSurvey(Machine machine, DiskFormatter formatter, Set<Path> inUse) throws SetupException, InterruptedException {
@@ -136,7 +139,10 @@ final class DiskSurvey {
                 : disk.device.flatMap(BlockDevice::rotates);
     }
 
-    /** The same for the file system of a path. A volume or array rotates if any of its drives does. */
+    /**
+     * Whether the file system of a path is on a hard disk; empty if that is unknown. A volume or array rotates if any
+     * of its drives does.
+     */
     Optional<Boolean> rotates(Path path) {
         List<BlockDevice> drives = devices.stream()
                 .filter(device -> device.allMountPoints().contains(path.toString()))
@@ -219,7 +225,10 @@ final class DiskSurvey {
         return verdicts;
     }
 
-    /** Linux mounts ext4 through two paths at once, and each mount then overwrites the other. */
+    /**
+     * Refuses a disk that is mounted through several device paths. Linux allows that for ext4, and each mount then
+     * overwrites the other.
+     */
     private void requireOnePathMounted(BlockDevice device) throws SetupException {
         List<BlockDevice> mounted = devices.stream()
                 .filter(other ->
@@ -284,7 +293,10 @@ final class DiskSurvey {
         return serials;
     }
 
-    /** On a running host, a disk with our file system may also be in use or retired. */
+    /**
+     * Whether an interrupted run has formatted the disk. On a running host, a disk with our file system may instead be
+     * in use or retired.
+     */
     private boolean isUnfinished(BlockDevice device) throws IOException {
         return formatter.hasFormatted(device)
                 && (inUse.isEmpty()
@@ -383,7 +395,10 @@ final class DiskSurvey {
         }
     }
 
-    /** An interrupted run may have written the class, which a single-node deployment keeps in a subdirectory. */
+    /**
+     * Whether an entry is only the class label that an interrupted run has written. A single-node deployment keeps it
+     * in a subdirectory.
+     */
     private static boolean isLabel(Path entry) {
         return entry.endsWith(DiskLabel.FILE_NAME)
                 ? Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  * @param role {@code node}, {@code dataserver} or {@code server}
  */
 record DiskUnit(Machine machine, String role) {
-    /** A dataserver whose only disk has failed is restarted again and again, until it gets another. */
+    /**
+     * The states in which the service counts as running. A dataserver whose only disk has failed is restarted again and
+     * again, until it gets another.
+     */
     private static final List<String> RUNNING = List.of("running", "start", "auto-restart");
 
     private static final Pattern VARIABLE = Pattern.compile("(?m)^\\s*(\\w+)=[\"']?(.*?)[\"']?\\s*$");
@@ -170,8 +173,8 @@ record DiskUnit(Machine machine, String role) {
     }
 
     /**
-     * Looks at a directory from the service's own mount namespace. New mounts reach it, but one that was there at its start is read-only unless the
-     * unit allowed it then.
+     * Fails unless the directory is writable in the service's own mount namespace. New mounts reach that namespace, but
+     * a mount that existed at the service's start is read-only unless the unit allowed it then.
      */
     void requireInReach(Path directory) throws SetupException, IOException, InterruptedException {
         Path root = machine.path("/proc/" + property("MainPID") + "/root");

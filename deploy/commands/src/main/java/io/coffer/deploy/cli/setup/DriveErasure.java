@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * the drive exclusively. Used by one thread.
  */
 final class DriveErasure {
-    /** Even a slow drive writes this within {@link Programs#TIMEOUT}. */
+    /** The bytes that one call overwrites. Even a slow drive writes them within {@link Programs#TIMEOUT}. */
     private static final long STEP_BYTES = 1L << 30;
 
     private static final int SAMPLES = 1024;
@@ -38,7 +38,7 @@ final class DriveErasure {
         }
     }
 
-    /** Goes on after a bad sector, so that as little as possible stays readable. */
+    /** Overwrites the remainder of the drive. It continues after a bad sector, so that as little as possible stays readable. */
     void finish() throws SetupException, IOException, InterruptedException {
         int failed = 0;
         String error = "";

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** Finds the reasons not to erase a drive, and changes nothing on it. */
 record DriveUse(Machine machine, BlockDevice drive) {
-    /** The drive is part of something larger, which may only be stopped at the moment. */
+    /** Matches the signatures of a drive that belongs to an array, pool or cache, which may only be stopped at the moment. */
     private static final String MEMBER = ".*_member|bcache|ceph_bluestore";
 
     /** The reason why the drive is in use now, which no option overrides. */
@@ -45,7 +45,7 @@ record DriveUse(Machine machine, BlockDevice drive) {
                         "it cannot be opened exclusively: " + trial.errors().strip());
     }
 
-    /** A virtual machine or a database may use a drive without opening it exclusively. */
+    /** Finds a process that has the drive open. A virtual machine or a database may use a drive without opening it exclusively. */
     private Optional<String> process() throws IOException {
         Set<Path> devices = new HashSet<>();
         for (BlockDevice part : drive.tree().toList()) {

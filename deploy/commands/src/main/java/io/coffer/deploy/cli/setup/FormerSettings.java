@@ -41,7 +41,7 @@ final class FormerSettings {
     private final SortedSet<String> leftOut = new TreeSet<>();
     private final Map<String, Integer> ports = new HashMap<>();
 
-    /** The sections whose ports keep their one address, and those whose address this host lacks. */
+    /** The former listen addresses by section: those that are kept, and in the next field those that this host no longer has. */
     private final SortedMap<String, String> bound = new TreeMap<>();
 
     private final SortedMap<String, String> widened = new TreeMap<>();
@@ -61,7 +61,7 @@ final class FormerSettings {
                 settings.listen(section, HostPort.parse(address.get()), machine);
             }
         }
-        // The set-up writes these itself, and only a certificate of the operator's own is worth a word.
+        // The set-up writes these keys itself. Only an operator's own certificate is reported as left out.
         all.remove("tls.enabled");
         all.remove("tls.key");
         Stream.ofNullable(all.remove("tls.certificate"))
@@ -87,7 +87,7 @@ final class FormerSettings {
         return settings;
     }
 
-    /** A port that was bound to one address stays so if this host has that address. */
+    /** Restores the port of a section. A port that was bound to one address stays bound to it if this host has that address. */
     private void listen(String section, HostPort former, Machine machine) {
         ports.put(section.equals("s3") ? "s3" : "console", former.port());
         InetAddress address = former.resolve().getAddress();
@@ -102,7 +102,7 @@ final class FormerSettings {
                 return;
             }
         } catch (SocketException e) {
-            // The warning names the address.
+            // The address then counts as missing, and a later warning names it.
         }
         widened.put(section, former.host());
     }
@@ -117,7 +117,7 @@ final class FormerSettings {
                 .allMatch(file -> file.isEmpty() || file.startsWith("/") && Files.exists(machine.path(file)));
     }
 
-    /** The former ports for clients replace the defaults. */
+    /** Returns the given ports, with the host's former S3 and console ports in place of the defaults. */
     Answers.PortNumbers over(Answers.PortNumbers given) {
         Answers.PortNumbers usual = new Answers.PortNumbers();
         Map<String, Integer> changes = new HashMap<>(ports);
@@ -182,7 +182,7 @@ final class FormerSettings {
         }
     }
 
-    /** Empty unless the operator has given one. */
+    /** The encryption key; empty unless the operator has given one. */
     String rootKey() {
         return rootKey;
     }

@@ -35,7 +35,7 @@ final class FoundDisks {
         this.machine = machine;
     }
 
-    /** Looks at the named directories, or else at those below {@code /disks} and at the devices that a set-up has formatted. */
+    /** Examines the named directories, or else those below {@code /disks} and the devices that a set-up has formatted. */
     static FoundDisks on(Machine machine, Answers answers, Dialogue dialogue)
             throws SetupException, IOException, InterruptedException {
         FoundDisks found = new FoundDisks(machine);
@@ -102,7 +102,7 @@ final class FoundDisks {
                 all.add(new Found(device, directory, identity, DiskSeeds.read(files)));
             }
         } catch (IOException e) {
-            // The list of all disks gives the reason.
+            // The survey of all disks reports why this one cannot be used.
         }
     }
 
@@ -128,7 +128,10 @@ final class FoundDisks {
         return all.stream().map(Found::seeds).toList();
     }
 
-    /** Adds the verdicts on all other disks. The answers of the first installation may be given again, and then format none of these. */
+    /**
+     * Returns the verdicts on these disks and on all others. The operator may repeat the answers of the first
+     * installation, which then format none of the disks with data.
+     */
     List<DiskSurvey.Verdict> beside(DiskSurvey survey, Answers answers, List<String> format, List<String> wipe)
             throws SetupException, IOException {
         List<String> named =
@@ -155,7 +158,7 @@ final class FoundDisks {
                                 .isPresent());
     }
 
-    /** Puts the adoption of these disks in the place of the survey's verdicts on them. */
+    /** Replaces the survey's verdicts on these disks with verdicts to adopt them. */
     List<DiskSurvey.Verdict> adoptIn(List<DiskSurvey.Verdict> others) throws SetupException, IOException {
         List<DiskSurvey.Verdict> verdicts = new ArrayList<>(others);
         verdicts.removeIf(verdict -> verdict.action() == DiskSurvey.Action.LEAVE

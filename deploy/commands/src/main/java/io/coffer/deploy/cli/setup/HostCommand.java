@@ -57,7 +57,7 @@ abstract class HostCommand implements Callable<Integer> {
         return Optional.empty();
     }
 
-    /** Does the command's work for such a host. */
+    /** Does the command's work on a host without the service, whose node the operator starts. */
     void runWithoutService(CombinedConfig config, Dialogue dialogue)
             throws SetupException, StartException, JoinException, IOException, InterruptedException {}
 

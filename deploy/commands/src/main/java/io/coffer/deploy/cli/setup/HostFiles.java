@@ -184,7 +184,10 @@ final class HostFiles {
         write(configuration(), settings.addTo(yaml, rootKeyFile), "rw-r--r--");
     }
 
-    /** Gives the service's user all that root has written, and the files of an earlier installation, whose user had another number. */
+    /**
+     * Makes the service's user the owner of all that root has written, and of the files of an earlier installation,
+     * whose user had another id.
+     */
     void handOver(List<Path> disks) throws SetupException, IOException, InterruptedException {
         machine.programs()
                 .run("chown", "-R", "-h", OWNER, Files.createDirectories(state).toString());
@@ -198,13 +201,16 @@ final class HostFiles {
         handOver(host.usableDisks().stream().map(Path::of).toList());
     }
 
-    /** Makes the host's next dataserver the node that its disks name. */
+    /** Makes the host's next dataserver take over the id of the node that its disks belong to. */
     void succeed(NodeId dataserver) throws IOException {
         Files.createDirectories(keys(Node.Role.DATASERVER));
         JoinClient.succeed(RealFileSystem.at(keys(Node.Role.DATASERVER)), dataserver, new SecureRandom());
     }
 
-    /** Every value has passed a check that allows neither quotes nor backslashes. */
+    /**
+     * The text of {@code node.yaml}. No value needs escaping, because each has passed a check that allows neither
+     * quotes nor backslashes.
+     */
     private String yaml(HostPlan plan, List<HostPort> metaservers, Optional<ProtectionPolicy> protection) {
         Answers.PortNumbers ports = plan.ports();
         Path identity = keys(Node.Role.GATEWAY).resolve(NodeIdentity.FILE);
@@ -277,7 +283,10 @@ final class HostFiles {
                 .run("chown", "-h", OWNER, etc.resolve(TrustFile.DIRECTORY).toString());
     }
 
-    /** @param pem stands in until the service has written the roots, which it cannot during a recovery or an upgrade */
+    /**
+     * @param pem the certificate that is used until the service has written the roots, which it cannot do during a
+     *     recovery or an upgrade
+     */
     void writeAuthority(String pem) throws IOException {
         Path kept = Path.of(TrustFile.DIRECTORY, TrustFile.FILE);
         if (Files.notExists(etc.resolve(TrustFile.DIRECTORY))) {
@@ -290,7 +299,7 @@ final class HostFiles {
         try {
             Files.createLink(etc.resolve(kept), draft);
         } catch (FileAlreadyExistsException e) {
-            // The service has written it.
+            // The service has already written the roots.
         } finally {
             Files.delete(draft);
         }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** The first questions and checks of a fresh host. */
 final class HostQuestions {
-    /** Leaves room for the longest role in a node's name. */
+    /** A valid name for a host. The length limit leaves room for the longest role in a node's name. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,51}");
 
     private static final Pattern LOCATION = Pattern.compile("[A-Za-z0-9._-]{1,63}(/[A-Za-z0-9._-]{1,63}){2}");
@@ -48,7 +48,10 @@ final class HostQuestions {
                 List.of());
     }
 
-    /** Clients keep the endpoint that they were given first, so the founder is asked before there are any. */
+    /**
+     * Asks for the shared address when the cluster is founded, before there are clients, because they keep the endpoint
+     * that they were given first.
+     */
     static SharedAddresses sharedAddress(HostPlan plan, Dialogue dialogue) throws SetupException, IOException {
         if (dialogue.asks()) {
             dialogue.say("\nA shared address moves to another host when its holder fails, so clients keep working.");

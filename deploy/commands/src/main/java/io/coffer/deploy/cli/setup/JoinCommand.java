@@ -56,7 +56,7 @@ public final class JoinCommand extends HostCommand {
         super(machine);
     }
 
-    /** Empty if none is given. */
+    /** The join line that the operator has given; empty if there is none. */
     private Optional<JoinLine> givenLine() throws StartException {
         if (lineFile != null && !words.isEmpty()) {
             throw new IllegalArgumentException("give the line or --line-file, not both");
@@ -154,7 +154,7 @@ public final class JoinCommand extends HostCommand {
                             .check(line.token().isOfRecovery())
                             .back());
         } catch (JoinException e) {
-            // The check with the chosen name reports it.
+            // The later check with the chosen name reports this failure.
             return Optional.empty();
         }
     }
@@ -239,7 +239,10 @@ public final class JoinCommand extends HostCommand {
                 + host.identities().getFirst().cluster() + ", but the line is of another one";
     }
 
-    /** A script that still has a line from before a renewal must not lead the host to an intruder with the former authority. */
+    /**
+     * Checks the authority of the join line. A script may still have a line from before a renewal, which must not lead
+     * the host to an intruder who has the former authority.
+     */
     private static void checkAuthority(ReturningHost host, JoinLine line, HostCheck cluster, Dialogue dialogue)
             throws SetupException, IOException {
         NodeIdentity own = host.identities().getFirst();

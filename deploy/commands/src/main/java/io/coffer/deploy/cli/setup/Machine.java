@@ -37,7 +37,10 @@ record Machine(
         WallClock clock,
         Map<String, String> environment,
         Optional<Terminal> terminal) {
-    /** The units hide these. Their own temporary directories would take data, but are deleted at every stop. */
+    /**
+     * The directories that the units hide from the services. A service's private temporary directories would accept
+     * data, but are deleted at every stop.
+     */
     private static final List<String> HIDDEN = List.of("/tmp", "/var/tmp", "/home", "/root", "/run/user");
 
     static final String HIDDEN_REASON = "the service cannot see anything below " + String.join(", ", HIDDEN);
@@ -106,7 +109,7 @@ record Machine(
         return root.resolve(absolute.substring(1));
     }
 
-    /** Whether the path, or the target of its links, is out of the services' sight. */
+    /** Whether the path, or the target of its links, is hidden from the services. */
     boolean hidesFromServices(Path path) throws IOException {
         Path target = Files.exists(path) ? path.toRealPath() : path;
         return HIDDEN.stream().map(this::path).anyMatch(hidden -> path.startsWith(hidden) || target.startsWith(hidden));

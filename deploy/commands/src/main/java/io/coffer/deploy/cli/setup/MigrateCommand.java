@@ -149,7 +149,10 @@ public final class MigrateCommand implements Callable<Integer> {
         return config;
     }
 
-    /** The server could not open the files that root would leave in its metadata. */
+    /**
+     * Refuses to run as another user than the store's owner, because the server could not open the files that root
+     * would leave in its metadata.
+     */
     private void requireOwner(List<String> paths) throws SetupException, IOException {
         for (String path : ROOT.equals(System.getProperty("user.name")) ? paths : List.<String>of()) {
             Path metadata = Path.of(path, StoreDirectory.META, MetaServerIdentity.FILE);

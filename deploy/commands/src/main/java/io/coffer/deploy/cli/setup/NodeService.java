@@ -15,7 +15,7 @@ final class NodeService {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** Shorter than the unit's pause before a restart, so that a failed start is seen. */
+    /** The poll interval. It is shorter than the unit's pause before a restart, so that a failed start is noticed. */
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     private final Programs programs;
@@ -41,7 +41,7 @@ final class NodeService {
         return List.of("running", "start").contains(property("SubState"));
     }
 
-    /** It is 0 while the service has no process. */
+    /** The id of the service's main process; 0 while it has none. */
     String processId() throws SetupException, InterruptedException {
         return property("MainPID");
     }

@@ -11,15 +11,18 @@ interface Programs {
     /** The exit code of a program that is not installed, or that has exceeded a limit. */
     int NO_RESULT = 127;
 
-    /** Formatting a large disk is the slowest call. */
+    /** The time limit for a program. It is set by the slowest call, which formats a large disk. */
     Duration TIMEOUT = Duration.ofMinutes(15);
 
-    /** Mounts a disk for a look. It replays no journal, so only a hanging drive takes longer than {@link #LOOK_TIMEOUT}. */
+    /**
+     * The command that mounts a disk read-only for inspection. It replays no journal, so only a hanging drive takes
+     * longer than {@link #LOOK_TIMEOUT}.
+     */
     List<String> LOOK = List.of("mount", "-o", "ro,norecovery");
 
     Duration LOOK_TIMEOUT = Duration.ofMinutes(1);
 
-    /** lsblk prints about 2 KiB for each device, partition and path. */
+    /** The limit of a program's output. lsblk prints about 2 KiB for each device, partition and path. */
     int MAX_OUTPUT_BYTES = 16 << 20;
 
     record Result(int exitCode, String output, String errors) {}

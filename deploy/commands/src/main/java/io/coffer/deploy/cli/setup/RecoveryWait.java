@@ -8,12 +8,12 @@ import java.util.List;
 
 /** Lets {@code coffer join} wait for a recovery that has gone on without its host. */
 record RecoveryWait(HostClient client, Dialogue dialogue) {
-    /** Nothing answers between the end of a recovery and the start of its metaserver. */
+    /** The time allowed between the end of a recovery and the start of its metaserver, during which nothing answers. */
     private static final Duration START = Duration.ofSeconds(90);
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
-    /** Stands for the address in a check that connects to no port. */
+    /** A placeholder for the host's address in a check that connects to no port. */
     private static final String LOCAL = "localhost";
 
     /**

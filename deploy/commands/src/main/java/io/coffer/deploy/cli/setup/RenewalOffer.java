@@ -13,7 +13,7 @@ import picocli.CommandLine;
  * @param hosts the names of those that have taken part in the recovery
  */
 record RenewalOffer(Machine machine, List<String> hosts) {
-    /** The other hosts start their roles only when the recovered metaserver runs. */
+    /** The wait for the other hosts, which start their roles only when the recovered metaserver runs. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final Duration PAUSE = Duration.ofSeconds(2);

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Restart this host's service as soon as the cluster can spare it, after an upgrade or a change of its settings.")
 public final class RestartCommand implements Callable<Integer> {
-    /** The length of the maintenance, which outlasts a command that is interrupted. */
+    /** The duration of the host's maintenance. If this command is interrupted, the maintenance lasts until this time is over. */
     private static final String RESERVATION = "15min";
 
     private static final int MAX_ATTEMPTS = 20;
@@ -61,7 +61,7 @@ public final class RestartCommand implements Callable<Integer> {
     @Mixin
     private CodeOption code = new CodeOption();
 
-    /** The last command, which passes the session of a one-time code on to the next. */
+    /** The previous admin command. The next one reuses its session, so that a one-time code is needed only once. */
     private @Nullable AdminCommand admin;
 
     public RestartCommand() {
@@ -126,7 +126,7 @@ public final class RestartCommand implements Callable<Integer> {
                     || begun.code().equals(RequestError.SECOND_FACTOR_REQUIRED.code())) {
                 return require(begun).succeeded();
             }
-            // Another host was quicker, perhaps after some nodes of this one had been marked.
+            // Another host entered maintenance first, perhaps after some nodes of this one had been marked.
             admin("host", "resume", node);
             Thread.sleep(RandomGenerator.getDefault().nextLong(MAX_PAUSE_MILLIS));
         }

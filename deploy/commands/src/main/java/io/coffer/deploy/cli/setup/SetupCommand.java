@@ -155,7 +155,7 @@ public final class SetupCommand extends HostCommand {
         }
     }
 
-    /** The addresses live in the cluster, not in a file, so an interrupted run needs its options again. */
+    /** Stores the shared name and addresses in the cluster. No file has them, so an interrupted run needs its options again. */
     private static void share(SharedAddresses shared, AdminClient admin) throws SetupException {
         try {
             if (!shared.name().isEmpty()) {

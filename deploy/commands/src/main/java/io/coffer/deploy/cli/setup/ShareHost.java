@@ -96,7 +96,7 @@ final class ShareHost {
         restartService();
     }
 
-    /** The service cannot read a pipe again, so its content is kept beside the share's file. */
+    /** The path of a copy of the share's CA file. The original may be a pipe, which the service cannot read again. */
     private Path copyOfAuthority(String name) {
         return Path.of(ShareConfig.file(directory, name).toAbsolutePath() + ".pem");
     }

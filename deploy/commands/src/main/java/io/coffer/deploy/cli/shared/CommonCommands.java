@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The commands of a store's first year: the two short help screens that list them, and the examples with which their own help begins. The
+ * The commands that most operators need: the two short help screens that list them, and the examples with which their own help begins. The
  * screens are plain text, so that printing one builds no command.
  */
 public final class CommonCommands {

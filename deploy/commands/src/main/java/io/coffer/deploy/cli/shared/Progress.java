@@ -8,7 +8,7 @@ public final class Progress implements AutoCloseable {
     /** Returns to the beginning of the line and erases it. */
     private static final String ERASE_LINE = "\r\033[K";
 
-    /** A longer line would wrap in a narrow terminal, where it could not be erased. */
+    /** The limit of a line's length. A longer line would wrap in a narrow terminal, where it could not be erased. */
     private static final int MAX_LENGTH = 79;
 
     private final PrintWriter err;

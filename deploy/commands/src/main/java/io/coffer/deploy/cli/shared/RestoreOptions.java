@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** How a command names the backup that it restores. */
+/** The options that name the backup to restore. */
 public final class RestoreOptions {
     @Parameters(
             index = "0",

@@ -9,7 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Reading the annotations of all commands would take most of the time of a short one, so only the one that is called is read. */
+/**
+ * Adds subcommands lazily. Reading the annotations of all commands would take most of the time of a short one, so only
+ * the called command is read.
+ */
 public final class Subcommands {
     private Subcommands() {}
 

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT)
 public final class CommandTree implements Callable<Integer> {
-    /** All but {@code admin}, which chooses its own subcommands. */
+    /** All subcommands except {@code admin}, which chooses its own subcommands. */
     private static final List<Class<?>> SUBCOMMANDS = List.of(
             SetupCommand.class,
             JoinCommand.class,
@@ -85,7 +85,7 @@ public final class CommandTree implements Callable<Integer> {
     }
 
     private static int execute(CommandLine.ParseResult parsed) {
-        // It comes last: picocli asks for the version whenever a subcommand inherits it, which slows the start.
+        // The version provider is set last: picocli calls it for each subcommand that inherits it, which is slow.
         parsed.asCommandLineList().forEach(command -> command.getCommandSpec().versionProvider(new Version()));
         return HelpPages.showAll(parsed) ? CommandLine.ExitCode.OK : Execution.of(parsed);
     }
@@ -97,7 +97,8 @@ public final class CommandTree implements Callable<Integer> {
 
     static CommandLine commands(String... args) {
         CommandLine coffer = withSubcommands(new CommandLine(new CommandTree()), args);
-        // Subcommands would inherit it from the annotation, also those that run without a command.
+        // The label is set here because all subcommands would inherit it from the annotation, even those that need no
+        // further command.
         coffer.getCommandSpec().usageMessage().synopsisSubcommandLabel("COMMAND");
         return coffer;
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "completion",
         description = "Print the script with which a shell completes commands, options and names.")
 final class CompletionCommand implements Callable<Integer> {
-    /** A person waits for the completion, so a store that takes longer gives no names. */
+    /** The wait for the store's list of names. A person waits for the completion, so a slower store gives no names. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     /** The exit code that tells a script to complete the name of a file. */

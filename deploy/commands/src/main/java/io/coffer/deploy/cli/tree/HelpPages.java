@@ -63,7 +63,7 @@ final class HelpPages {
                         .build());
     }
 
-    /** Prints the whole page if the line has {@code --help-all}, and tells whether it has. */
+    /** Prints the whole page if the line has {@code --help-all}, and returns whether it has. */
     static boolean showAll(ParseResult parsed) {
         for (ParseResult part = parsed; part != null; part = part.subcommand()) {
             if (part.hasMatchedOption(HELP_ALL)) {
@@ -142,7 +142,7 @@ final class HelpPages {
         return rows;
     }
 
-    /** The required ones come first. */
+    /** The options that a command's page lists, with the required ones first. */
     private static List<OptionSpec> options(CommandSpec command) {
         boolean top = command.parent() == null;
         return command.options().stream()

@@ -35,7 +35,10 @@ final class Mistakes {
 
     private Mistakes() {}
 
-    /** Says what is wrong in the last lines, where it is seen; a command without one of its commands lists them before. */
+    /**
+     * Prints the mistake in the last lines of the output, where it is seen. If a subcommand is missing, the list of
+     * subcommands comes first.
+     */
     static int explain(ParameterException wrong, String... arguments) {
         CommandLine line = wrong.getCommandLine();
         CommandSpec command = line.getCommandSpec();
@@ -62,7 +65,7 @@ final class Mistakes {
         return CommandLine.ExitCode.USAGE;
     }
 
-    /** The parser reports a missing option first, although a mistyped one is its cause. */
+    /** Finds the unknown words of the line. The parser reports a missing option first, even if a mistyped option is the cause. */
     private static List<String> unknown(ParameterException wrong, List<String> arguments) {
         if (wrong instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
@@ -108,7 +111,7 @@ final class Mistakes {
                 .replaceFirst("cannot convert ('.*?') to \\w+ \\(.*", "$1 cannot be read");
     }
 
-    /** The command that lists the things of which one was not found, unless the message has its own advice. */
+    /** Suggests the command that lists the kind of item that was not found, unless the message has its own advice. */
     private static String listing(AdminFailure refusal) {
         String reason = reason(refusal);
         // Users, groups and roles share one code.

@@ -15,7 +15,7 @@ final class ShellHelp {
 
     private ShellHelp() {}
 
-    /** Needs the date of the page. */
+    /** Prints the page. The only argument is its date. */
     public static void main(String[] args) {
         System.out.print(head(args[0]) + sections(CommandTree.commands()));
     }
@@ -60,7 +60,7 @@ final class ShellHelp {
         return commands.map(ShellHelp::sections).collect(Collectors.joining());
     }
 
-    /** They end the page, because {@code admin} is the last command. */
+    /** The sections for the groups of admin commands. They end the page, because {@code admin} is the last command. */
     private static String groups(CommandLine admin) {
         return CommandGroup.arrange(admin.getCommandSpec(), AdminCommand.GROUPS).entrySet().stream()
                 .map(group -> ".SH ADMIN: " + group.getKey().toUpperCase(Locale.ROOT) + "\n"

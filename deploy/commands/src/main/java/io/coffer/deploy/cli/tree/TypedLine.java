@@ -38,7 +38,7 @@ record TypedLine(List<String> words, String current, int kept, boolean inQuotes)
             } else if (!Character.isWhitespace(c)) {
                 word.append(c);
                 if (breaks.indexOf(c) >= 0) {
-                    // Readline counts this one break as a part of the text after it.
+                    // Readline treats '@', unlike other breaks, as a part of the text after it.
                     afterBreak = word.length() - (c == '@' ? 1 : 0);
                 }
             } else if (begun || !word.isEmpty()) {

@@ -3,7 +3,7 @@ package io.coffer.deploy.cli.tree;
 import io.coffer.deploy.config.ProgramVersion;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version of this build, as the jar's manifest tells it. */
+/** The version of this build, from the jar's manifest. */
 final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
