@@ -253,13 +253,13 @@ final class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         "JsonReader",
                         "JsonValue",
-                        "AdminClient", // It and the next four read the answers of servers.
-                        "ClusterDisks",
+                        "AdminClient", // It and the next three read the answers of servers.
                         "StoreClient",
                         "ApiServer",
                         "VaultClient",
                         "DiskList", // It reads the configuration of its host.
                         "ClusterLayout", // It and the next ones read their own stored data.
+                        "DriveHistory",
                         "Allowance",
                         "Author",
                         "Issuer",

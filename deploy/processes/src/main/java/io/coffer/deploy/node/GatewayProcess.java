@@ -165,7 +165,7 @@ public final class GatewayProcess implements RoleProcess {
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             resources.add(context.scheduler().connect(metadata, context.node()));
             addresses.ifPresent(signal -> signal.standAsideWhile(new LeftOutWatch(
-                    () -> lostContact(heartbeats.silence()).isPresent(), node::identity, node::seedAddresses)));
+                    () -> lostContact(heartbeats.silence()).isPresent(), node::identity, node::contactAddresses)));
             addresses.ifPresent(role.gateway().sharedAddresses()::takePart);
             if (presentsNodeCertificate(config)) {
                 awaitCertificate(

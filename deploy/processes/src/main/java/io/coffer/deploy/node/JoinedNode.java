@@ -380,10 +380,10 @@ public final class JoinedNode implements AutoCloseable {
 
     /** The addresses of the metaservers to contact first. */
     List<String> contacts() {
-        return seedAddresses().stream().map(HostPort::toString).toList();
+        return contactAddresses().stream().map(HostPort::toString).toList();
     }
 
-    List<HostPort> seedAddresses() {
+    List<HostPort> contactAddresses() {
         return stored.after(config.metaservers());
     }
 

@@ -112,7 +112,7 @@ public final class MetaserverProcess implements RoleProcess {
                     environment.local().gatewayKeys(),
                     reachedAt));
             node.renewBy(storedAuthority(meta, key.get(), random), random);
-            requireStillMember(node, meta, node.seedAddresses());
+            requireStillMember(node, meta, node.contactAddresses());
             RenewalsService renewals = new RenewalsService();
             meta.joinCluster(
                     new ClusterConfig(node.node(reachedAt, raft), node.contacts(), background()),

@@ -117,8 +117,8 @@ final class Draft implements AutoCloseable {
         requirePossible(start, end);
         long wanted = Math.max(size, end);
         boolean appends =
-                upload == null && kept > 0 && start >= kept && Dependencies.at(kept) == Dependencies.at(wanted);
-        boolean inParts = wanted >= Dependencies.FIRST_BYTES && !appends;
+                upload == null && kept > 0 && start >= kept && Parts.at(kept) == Parts.at(wanted);
+        boolean inParts = wanted >= Parts.FIRST_BYTES && !appends;
         if (room.covers(wanted, inParts)) {
             return;
         }
@@ -139,8 +139,8 @@ final class Draft implements AutoCloseable {
     void write(long offset, ByteBuffer data) throws IOException {
         long end = offset + data.remaining();
         requirePossible(offset, end);
-        int first = Dependencies.at(offset);
-        int last = Dependencies.at(end - 1);
+        int first = Parts.at(offset);
+        int last = Parts.at(end - 1);
         if (upload != null) {
             upload.reportFailure();
             upload.forget(first, last);
@@ -150,9 +150,9 @@ final class Draft implements AutoCloseable {
         size = Math.max(size, end);
         for (int part = first; part <= last; part++) {
             if (!sentEarly.get(part)
-                    && written.encloses(Range.closedOpen(Dependencies.start(part), Dependencies.start(part + 1)))) {
+                    && written.encloses(Range.closedOpen(Parts.start(part), Parts.start(part + 1)))) {
                 sentEarly.set(part);
-                upload().send(part, spool, Dependencies.start(part + 1));
+                upload().send(part, spool, Parts.start(part + 1));
             }
         }
     }
@@ -160,18 +160,18 @@ final class Draft implements AutoCloseable {
     void truncate(long length) throws IOException {
         requirePossible(length, length);
         if (upload != null) {
-            upload.forget(Dependencies.at(length), Integer.MAX_VALUE);
+            upload.forget(Parts.at(length), Integer.MAX_VALUE);
         }
         spool.truncate(length);
         written.remove(Range.atLeast(length));
-        sentEarly.clear(Dependencies.at(length), Integer.MAX_VALUE);
+        sentEarly.clear(Parts.at(length), Integer.MAX_VALUE);
         announced = size == 0 || announced > 0 ? length : 0;
         kept = Math.min(kept, length);
         size = length;
     }
 
     private static void requirePossible(long start, long end) throws FileException {
-        if (start > Dependencies.MAX_FILE_BYTES || end > Dependencies.MAX_FILE_BYTES) {
+        if (start > Parts.MAX_FILE_BYTES || end > Parts.MAX_FILE_BYTES) {
             throw new FileException(Reason.TOO_LARGE, "The file is too large.");
         }
     }
@@ -197,7 +197,7 @@ final class Draft implements AutoCloseable {
             }
         }
         try {
-            if (size == 0 || upload == null && size <= Dependencies.FIRST_BYTES) {
+            if (size == 0 || upload == null && size <= Parts.FIRST_BYTES) {
                 fill(base, 0, size);
                 return put(base, 0);
             }
@@ -218,7 +218,7 @@ final class Draft implements AutoCloseable {
                 && kept == base.size()
                 && size > kept
                 && !written.intersects(Range.closedOpen(0L, kept))
-                && Dependencies.at(kept) == Dependencies.at(size);
+                && Parts.at(kept) == Parts.at(size);
     }
 
     private String put(Version base, long start) throws FileException {
@@ -242,19 +242,19 @@ final class Draft implements AutoCloseable {
     private PartUpload sendParts(Version base) throws IOException {
         PartUpload parts = upload();
         parts.settle();
-        int count = Dependencies.at(size - 1) + 1;
+        int count = Parts.at(size - 1) + 1;
         int part = 0;
         while (part < count) {
             int next = part + 1;
             if (isUnchanged(part)) {
                 while (next < count
                         && isUnchanged(next)
-                        && end(next) - Dependencies.start(part) <= Dependencies.MAX_BYTES) {
+                        && end(next) - Parts.start(part) <= Parts.MAX_BYTES) {
                     next++;
                 }
                 parts.copy(part, base.etag(), end(next - 1));
             } else if (!parts.has(part)) {
-                fill(base, Dependencies.start(part), end(part));
+                fill(base, Parts.start(part), end(part));
                 parts.send(part, spool, end(part));
             }
             part = next;
@@ -263,11 +263,11 @@ final class Draft implements AutoCloseable {
     }
 
     private long end(int part) {
-        return Math.min(size, Dependencies.start(part + 1));
+        return Math.min(size, Parts.start(part + 1));
     }
 
     private boolean isUnchanged(int part) {
-        return end(part) <= kept && !written.intersects(Range.closedOpen(Dependencies.start(part), end(part)));
+        return end(part) <= kept && !written.intersects(Range.closedOpen(Parts.start(part), end(part)));
     }
 
     /** Fetches the bytes of a range that only the base has. They do not count as written, so a later read of them still needs the permission. */

@@ -66,7 +66,7 @@ final class PartUpload {
     }
 
     void send(int part, Spool spool, long end) throws FileException {
-        long start = Dependencies.start(part);
+        long start = Parts.start(part);
         start(
                 part,
                 () -> folders.s3()
@@ -89,7 +89,7 @@ final class PartUpload {
                         .uploadPartCopy(copy -> copy.sourceBucket(folders.bucket())
                                 .sourceKey(key())
                                 .copySourceIfMatch(etag)
-                                .copySourceRange("bytes=" + Dependencies.start(part) + "-" + (end - 1))
+                                .copySourceRange("bytes=" + Parts.start(part) + "-" + (end - 1))
                                 .destinationBucket(folders.bucket())
                                 .destinationKey(key())
                                 .uploadId(upload.id())
@@ -127,7 +127,7 @@ final class PartUpload {
     /** The bytes of the parts that were sent, if all of them are full. */
     long bytes() {
         return parts.keySet().stream()
-                .mapToLong(part -> Dependencies.start(part + 1) - Dependencies.start(part))
+                .mapToLong(part -> Parts.start(part + 1) - Parts.start(part))
                 .sum();
     }
 

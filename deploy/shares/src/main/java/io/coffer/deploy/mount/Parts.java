@@ -1,7 +1,7 @@
 package io.coffer.deploy.mount;
 
 /** Divides a file of unknown length into the parts of an upload, which count from 0. Their size doubles with every thousand. */
-final class Dependencies {
+final class Parts {
     static final long FIRST_BYTES = 8L << 20;
 
     /** The limit of S3 for one part. */
@@ -13,7 +13,7 @@ final class Dependencies {
     /** About 7.8 TiB. */
     static final long MAX_FILE_BYTES = start(COUNT);
 
-    private Dependencies() {}
+    private Parts() {}
 
     static long start(int part) {
         long size = FIRST_BYTES << (part / PER_SIZE);

@@ -88,7 +88,7 @@ final class KeptChangesTest {
             case "append" -> writeBySmb(file, 6, "!");
             case "truncation" -> m.contents.truncate(file, 1, true);
             case "emptying" -> m.contents.truncate(file, 0, false);
-            case "parts" -> writeBySmb(file, Dependencies.FIRST_BYTES, "!");
+            case "parts" -> writeBySmb(file, Parts.FIRST_BYTES, "!");
             default -> m.contents.setModified(file, Instant.EPOCH);
         }
         m.contents.commit(file);
@@ -104,7 +104,7 @@ final class KeptChangesTest {
     void aTagThatArrivesDuringAnUploadIsKept() throws IOException {
         m.put("file", "old");
         Inode file = m.find("file");
-        m.contents.write(file, Dependencies.FIRST_BYTES, ByteBuffer.allocate((int) Dependencies.FIRST_BYTES), true);
+        m.contents.write(file, Parts.FIRST_BYTES, ByteBuffer.allocate((int) Parts.FIRST_BYTES), true);
         tag("secret");
 
         refused(Reason.FAILED, () -> m.contents.commit(file));

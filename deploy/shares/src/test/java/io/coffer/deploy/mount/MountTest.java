@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 final class MountTest {
-    private static final int PART = (int) Dependencies.FIRST_BYTES;
+    private static final int PART = (int) Parts.FIRST_BYTES;
     private static final int MIB = 1 << 20;
     private static final Duration EXPIRY = Duration.ofMillis(2100);
 
@@ -588,11 +588,11 @@ final class MountTest {
     @Test
     void thePartsCoverAFileWithinTheLimitsOfS3() {
         for (int part = 0; part < 10_000; part++) {
-            assertThat(Dependencies.start(part + 1) - Dependencies.start(part))
-                    .isBetween(Dependencies.FIRST_BYTES, Dependencies.MAX_BYTES);
+            assertThat(Parts.start(part + 1) - Parts.start(part))
+                    .isBetween(Parts.FIRST_BYTES, Parts.MAX_BYTES);
             assertThat(List.of(
-                            Dependencies.at(Dependencies.start(part)),
-                            Dependencies.at(Dependencies.start(part + 1) - 1)))
+                            Parts.at(Parts.start(part)),
+                            Parts.at(Parts.start(part + 1) - 1)))
                     .containsOnly(part);
         }
     }

@@ -159,7 +159,7 @@ final class ViewsTest {
     @Test
     void aRestartAbortsAUsersUploadAndKeepsItsNodes() throws IOException {
         Inode file = m.names.create(ann, "large", false).file();
-        m.contents.write(file, 0, ByteBuffer.allocate((int) Dependencies.FIRST_BYTES), false);
+        m.contents.write(file, 0, ByteBuffer.allocate((int) Parts.FIRST_BYTES), false);
         long id = m.tree.lookUp(ann, "file").id;
         assertThat(m.openUploads()).isOne();
 

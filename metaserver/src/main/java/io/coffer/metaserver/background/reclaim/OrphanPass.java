@@ -67,7 +67,7 @@ final class OrphanPass {
 
     private final Count older = new Count();
 
-    /** Orphans whose deletion the disk has missed. They need no operator's word and no budget, unless the disk has many other orphans. */
+    /** Orphans whose deletion the disk has missed. They need no approval and no budget, unless the disk has many other orphans. */
     private Count missed = new Count();
 
     /** The number of deletions still allowed; negative while the disk is counted. */
@@ -285,13 +285,13 @@ final class OrphanPass {
     private void decide(ClusterMap map) throws MetadataUnavailableException, RefusedException {
         long limit = ReclaimLimits.orphansPerPass(liveBytes);
         boolean doubted = firstOrphanMillis < held.restoredMillis();
-        long word = held.items().stream()
+        long approvedBytes = held.items().stream()
                 .filter(item -> item.disk().equals(disk) && item.allowed())
                 .mapToLong(HeldOrphans.Item::bytes)
                 .findFirst()
                 .orElse(-1);
-        // An operator's word is for what he was shown, and for what may have come since without one.
-        boolean allowed = word >= 0 ? young.bytes <= word + limit : !doubted && young.bytes <= limit;
+        // An approval covers the bytes that the operator was shown, plus as many as need no approval.
+        boolean allowed = approvedBytes >= 0 ? young.bytes <= approvedBytes + limit : !doubted && young.bytes <= limit;
         boolean many = !allowed && !doubted;
 
         List<HeldOrphans.Item> items = new ArrayList<>();

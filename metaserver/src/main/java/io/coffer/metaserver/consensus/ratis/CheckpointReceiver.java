@@ -179,15 +179,15 @@ public final class CheckpointReceiver implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         ServerCall.Listener<Q> listener = next.startCall(call, headers);
         return INSTALL.equals(call.getMethodDescriptor().getFullMethodName())
-                ? new Dependencies<>(listener, call)
+                ? new Parts<>(listener, call)
                 : listener;
     }
 
-    private final class Dependencies<Q> extends SimpleForwardingServerCallListener<Q> {
+    private final class Parts<Q> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
         private boolean turnedAway;
 
-        Dependencies(ServerCall.Listener<Q> listener, ServerCall<Q, ?> call) {
+        Parts(ServerCall.Listener<Q> listener, ServerCall<Q, ?> call) {
             super(listener);
             this.call = call;
         }

@@ -114,17 +114,17 @@ public final class RemoteBackupDisk implements BackupTarget, LogWriter.Target {
 
     @Override
     public InputStream open(String name) throws IOException {
-        return new Dependencies(name, part(name, 0));
+        return new Parts(name, part(name, 0));
     }
 
     /** Reads a backup file from the dataserver, one part at a time. */
-    private final class Dependencies extends InputStream {
+    private final class Parts extends InputStream {
         private final String name;
         private BackupAnswer answer;
         private InputStream bytes;
         private int fetched;
 
-        Dependencies(String name, BackupAnswer first) {
+        Parts(String name, BackupAnswer first) {
             this.name = name;
             this.answer = first;
             this.bytes = first.getPart().newInput();

@@ -24,6 +24,7 @@ import io.coffer.gateway.api.admin.hardware.DiskOperations.ListedDisk;
 import io.coffer.gateway.api.admin.hardware.ReturnRoute.Returnable;
 import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.gateway.core.tls.TlsIdentity;
+import io.coffer.gateway.feature.health.secrecy.DriveHistory;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -333,10 +334,7 @@ sealed interface ClusterDisks extends AutoCloseable {
                 if (disk == null) {
                     return needOfUnlisted(
                             identity,
-                            JsonMapper.shared()
-                                    .readTree(voice.driveHistory())
-                                    .findValuesAsString("disk")
-                                    .contains(identity.disk().toString()));
+                            DriveHistory.lists(voice.driveHistory(), identity.disk()));
                 }
                 return ClusterDisks.need(
                         disk.path(),

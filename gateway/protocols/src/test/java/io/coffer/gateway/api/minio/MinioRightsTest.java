@@ -111,7 +111,7 @@ final class MinioRightsTest {
     @Test
     void everyRouteHasACase() {
         assertThat(cases().stream().map(one -> one.call.replaceAll("\\?.*", "")))
-                .containsAll(Routes.all(store.parts).stream()
+                .containsAll(Routes.all(store.dependencies).stream()
                         // This call needs no action, and MinioQuotaTest checks its answers to limited callers.
                         .filter(route -> !route.path().equals("accountinfo"))
                         .map(route -> route.method() + " " + route.path())

@@ -20,15 +20,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Keeps a {@link DriveUse} for every disk and system disk, because a dead drive cannot be asked what it has held. Thread-safe. */
-final class DriveHistory {
+public final class DriveHistory {
     private final MetadataService metadata;
     private final Function<NodeId, Optional<DriveReport>> reports;
 
     /** The named value of one node. */
     record Stored(List<DriveUse> drives) {
         static final Stored NONE = new Stored(List.of());
+    }
+
+    /** Whether the named value of a node lists a disk, as a present or a former one. The empty text stands for no value. */
+    public static boolean lists(String value, DiskId disk) {
+        return !value.isEmpty()
+                && JsonMapper.shared().readValue(value, Stored.class).drives().stream()
+                        .anyMatch(use -> use.disk().equals(disk.toString()));
     }
 
     /** @param reports asks a node; empty if it does not answer */

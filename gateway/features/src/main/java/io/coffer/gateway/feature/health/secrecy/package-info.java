@@ -1,4 +1,8 @@
-/** Tells what is encrypted, which drives may hold plaintext or keys, and whether a drive can be sent back. */
+/**
+ * Tells what is encrypted, which drives may hold plaintext or keys, and whether a drive can be sent back.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.feature.health.secrecy;
 
