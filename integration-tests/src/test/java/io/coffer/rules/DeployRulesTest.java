@@ -46,12 +46,20 @@ final class DeployRulesTest {
     /** A misspelt name would silently give zero or false, so answers are read as the records of their routes. */
     @Test
     void commandsReadNoMemberOfAnAnswerByItsName() {
-        assertThat(ArchitectureTest.COFFER.that(resideInAnyPackage("io.coffer.deploy.cli..", "io.coffer.deploy.declared..")).stream()
-                        .flatMap(user -> user.getAccessesFromSelf().stream())
-                        .filter(use -> use.getTargetOwner().getPackageName().startsWith("tools.jackson.databind")
-                                && use.getName().matches("path|get|at|has|hasNonNull|required.*|optional|find.*"))
-                        .map(use -> use.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
-                        .distinct())
+        assertThat(
+                        ArchitectureTest.COFFER
+                                .that(resideInAnyPackage("io.coffer.deploy.cli..", "io.coffer.deploy.declared.."))
+                                .stream()
+                                .flatMap(user -> user.getAccessesFromSelf().stream())
+                                .filter(
+                                        use -> use.getTargetOwner()
+                                                        .getPackageName()
+                                                        .startsWith("tools.jackson.databind")
+                                                && use.getName()
+                                                        .matches(
+                                                                "path|get|at|has|hasNonNull|required.*|optional|find.*"))
+                                .map(use -> use.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+                                .distinct())
                 .containsExactlyInAnyOrder(
                         "AdminClient", // It and the next one handle any answer alike.
                         "Table",

@@ -107,7 +107,11 @@ final class VolumeRelocationTest {
     @Test
     void anAddedCopyStaysAMemberAlthoughAllDisksBeforeItAreAway() {
         List<Member> members = relocate(on(A), Map.of(new Holder(2, C), 10L), C).members();
-        assertThat(members).extracting(Member::location).hasSize(3).startsWith(A).endsWith(C);
+        assertThat(members)
+                .extracting(Member::location)
+                .hasSize(3)
+                .startsWith(A)
+                .endsWith(C);
         assertThat(members.get(1).isBehindFromTheStart()).isTrue();
     }
 

@@ -116,8 +116,7 @@ final class Draft implements AutoCloseable {
     void requireRoom(long start, long end) throws FileException {
         requirePossible(start, end);
         long wanted = Math.max(size, end);
-        boolean appends =
-                upload == null && kept > 0 && start >= kept && Parts.at(kept) == Parts.at(wanted);
+        boolean appends = upload == null && kept > 0 && start >= kept && Parts.at(kept) == Parts.at(wanted);
         boolean inParts = wanted >= Parts.FIRST_BYTES && !appends;
         if (room.covers(wanted, inParts)) {
             return;
@@ -149,8 +148,7 @@ final class Draft implements AutoCloseable {
         written.add(Range.closedOpen(offset, end));
         size = Math.max(size, end);
         for (int part = first; part <= last; part++) {
-            if (!sentEarly.get(part)
-                    && written.encloses(Range.closedOpen(Parts.start(part), Parts.start(part + 1)))) {
+            if (!sentEarly.get(part) && written.encloses(Range.closedOpen(Parts.start(part), Parts.start(part + 1)))) {
                 sentEarly.set(part);
                 upload().send(part, spool, Parts.start(part + 1));
             }
@@ -247,9 +245,7 @@ final class Draft implements AutoCloseable {
         while (part < count) {
             int next = part + 1;
             if (isUnchanged(part)) {
-                while (next < count
-                        && isUnchanged(next)
-                        && end(next) - Parts.start(part) <= Parts.MAX_BYTES) {
+                while (next < count && isUnchanged(next) && end(next) - Parts.start(part) <= Parts.MAX_BYTES) {
                     next++;
                 }
                 parts.copy(part, base.etag(), end(next - 1));

@@ -588,11 +588,8 @@ final class MountTest {
     @Test
     void thePartsCoverAFileWithinTheLimitsOfS3() {
         for (int part = 0; part < 10_000; part++) {
-            assertThat(Parts.start(part + 1) - Parts.start(part))
-                    .isBetween(Parts.FIRST_BYTES, Parts.MAX_BYTES);
-            assertThat(List.of(
-                            Parts.at(Parts.start(part)),
-                            Parts.at(Parts.start(part + 1) - 1)))
+            assertThat(Parts.start(part + 1) - Parts.start(part)).isBetween(Parts.FIRST_BYTES, Parts.MAX_BYTES);
+            assertThat(List.of(Parts.at(Parts.start(part)), Parts.at(Parts.start(part + 1) - 1)))
                     .containsOnly(part);
         }
     }

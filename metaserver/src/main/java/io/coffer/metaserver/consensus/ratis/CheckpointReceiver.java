@@ -178,9 +178,7 @@ public final class CheckpointReceiver implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         ServerCall.Listener<Q> listener = next.startCall(call, headers);
-        return INSTALL.equals(call.getMethodDescriptor().getFullMethodName())
-                ? new Parts<>(listener, call)
-                : listener;
+        return INSTALL.equals(call.getMethodDescriptor().getFullMethodName()) ? new Parts<>(listener, call) : listener;
     }
 
     private final class Parts<Q> extends SimpleForwardingServerCallListener<Q> {

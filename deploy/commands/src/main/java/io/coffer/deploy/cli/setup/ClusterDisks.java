@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The cluster's view of this host's disks. It uses the admin API if the host has a key, so that the audit log has the changes. Otherwise it has only
@@ -332,9 +331,7 @@ sealed interface ClusterDisks extends AutoCloseable {
                 ClusterMap map = voice.map();
                 Disk disk = map.disks().get(identity.disk());
                 if (disk == null) {
-                    return needOfUnlisted(
-                            identity,
-                            DriveHistory.lists(voice.driveHistory(), identity.disk()));
+                    return needOfUnlisted(identity, DriveHistory.lists(voice.driveHistory(), identity.disk()));
                 }
                 return ClusterDisks.need(
                         disk.path(),

@@ -279,8 +279,7 @@ public final class SetupCommand extends HostCommand {
                         return CommandLine.ExitCode.SOFTWARE;
                     })
                     .execute("harden");
-            dialogue.say("\nThe line for further hosts is still:\n\n"
-                    + joinLine);
+            dialogue.say("\nThe line for further hosts is still:\n\n" + joinLine);
         }
     }
 }

@@ -121,7 +121,7 @@ public final class Columns<T extends Record> {
             case null -> Table.printable("");
             // A list of one empty text, such as the prefix of a whole bucket, differs from an empty list, which is a
             // dash.
-            case Collection<?> items when items.equals(List.of("")) -> "";
+            case Collection<?> items when items.size() == 1 && items.contains("") -> "";
             case Collection<?> items ->
                 Table.printable(items.stream().map(String::valueOf).collect(Collectors.joining(",")));
             default -> Table.printable(value.toString());

@@ -161,7 +161,6 @@ public final class VerifyOperations {
                 : "disk " + Objects.requireNonNull(cursor.onDisk()).disk();
     }
 
-    /** {@code READ_BYTES} becomes {@code readBytes}. */
     /** The key of a count in an answer, such as {@code objectBytes}. */
     public static String name(Report.Count count) {
         return Pattern.compile("_(.)")
