@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * <p>The slots of a coded volume have different bytes, and those of a scheme for each site have their sites, so a disk never gets a slot only because it is left over: it may be away with the chunks of
  * another. A slot without a disk gets one that is made up, and that the cluster replaces like a failed one.
  *
- * <p>Invariant: no disk gets two slots, and only a volume of plain copies changes its number of members.
+ * <p>Invariant: no disk gets two slots, no slot with chunks is dropped, and only a volume of plain copies changes its number of members.
  */
 final class VolumeRelocation {
     private final Volume volume;
@@ -89,15 +89,12 @@ final class VolumeRelocation {
         }
         // The remaining slots have no chunk that was found, and their disk is unknown or has another slot now.
         if (places.size() < width) {
-            fill(
-                    width,
-                    fixed
-                            ? madeUp(listed, width)
-                            : Stream.concat(former.stream().map(Member::location), listed.stream())
-                                    .toList());
+            if (!fixed) {
+                fill(width, Stream.concat(former.stream().map(Member::location), listed.stream()).toList());
+            }
+            fill(width, madeUp(listed, width));
         }
         List<Member> members = IntStream.range(0, width)
-                .takeWhile(places::containsKey)
                 .mapToObj(slot -> withBacklog(slot, member(slot)))
                 .toList();
         if (members.size() == before) {

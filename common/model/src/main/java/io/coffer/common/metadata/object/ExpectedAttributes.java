@@ -1,6 +1,6 @@
 package io.coffer.common.metadata.object;
 
-import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.ValueMessages;
 import java.util.Map;
 
 /**
@@ -18,14 +18,14 @@ public record ExpectedAttributes(Map<String, String> tags, VersionLock lock) {
                 : lock.withHoldOf(stored.lock()).equals(stored.lock());
     }
 
-    CommandMessages.ExpectedAttributes toMessage() {
-        return CommandMessages.ExpectedAttributes.newBuilder()
+    ValueMessages.ExpectedAttributes toMessage() {
+        return ValueMessages.ExpectedAttributes.newBuilder()
                 .addAllTags(ObjectAttributes.toMessages(tags))
                 .setLock(lock.toMessage())
                 .build();
     }
 
-    static ExpectedAttributes fromMessage(CommandMessages.ExpectedAttributes m) {
+    static ExpectedAttributes fromMessage(ValueMessages.ExpectedAttributes m) {
         return new ExpectedAttributes(
                 ObjectAttributes.fromMessages(m.getTagsList()), VersionLock.fromMessage(m.getLock()));
     }

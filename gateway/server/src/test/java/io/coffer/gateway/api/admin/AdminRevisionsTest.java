@@ -2,8 +2,11 @@ package io.coffer.gateway.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.bucket.BucketSetting;
@@ -188,6 +191,9 @@ final class AdminRevisionsTest extends TenantsFixture {
 
     @Test
     void theDefaultProtection() {
+        NodeId node = new NodeId(new UUID(0, 1));
+        Disk disk = new Disk(new DiskId(new UUID(1, 1)), node, "/d", Disk.State.HEALTHY, 1L << 40, 1L << 40);
+        group.given().map(ClusterMap.of(1, List.of(new Node(node, "s/r/1", "x:1")), List.of(disk), List.of()));
         call("POST protection/policies {'name':'mine','large':'replica-1'}");
         assertStale(overtaken(
                 "PUT protection/default {'policy':'replica-1'}",

@@ -68,7 +68,7 @@ public final class VersionChanges {
     }
 
     /**
-     * What must still be true when a change is applied.
+     * The conditions that must still hold when a change is applied.
      *
      * @param keepsHolds whether it fails with OperationAborted if it would lift or shorten a hold
      * @param expected it fails with PreconditionFailed if the version has other ones; null for any
