@@ -90,7 +90,10 @@ final class VolumeRelocation {
         // The remaining slots have no chunk that was found, and their disk is unknown or has another slot now.
         if (places.size() < width) {
             if (!fixed) {
-                fill(width, Stream.concat(former.stream().map(Member::location), listed.stream()).toList());
+                fill(
+                        width,
+                        Stream.concat(former.stream().map(Member::location), listed.stream())
+                                .toList());
             }
             fill(width, madeUp(listed, width));
         }
