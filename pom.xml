@@ -1109,7 +1109,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -q -Pbench -pl common/utilities -am -DskipTests verify -Dbench=Crc: runs the JMH benchmarks whose names match. -->
+      <!-- ./mvnw -q -Pbench -pl common/utilities -am -DskipTests verify -Dbench=Checksum: runs the JMH benchmarks whose names match. -->
       <id>bench</id>
       <properties>
         <bench>.*</bench>

@@ -36,7 +36,7 @@ class JobCommandIT {
             "gateway/store/src/main/java/io/coffer/gateway/access/federation/Federation.java",
             "gateway/features/src/main/java/io/coffer/gateway/feature/acme/AcmeWatch.java",
             "metaserver/src/main/java/io/coffer/metaserver/backup/DiskBackupWorker.java",
-            "deploy/backup/src/main/java/io/coffer/deploy/backup/SeedKeeper.java",
+            "metaserver/src/main/java/io/coffer/metaserver/backup/SeedKeeper.java",
             "deploy/processes/src/main/java/io/coffer/deploy/node/ClusterKeyFile.java",
             "deploy/processes/src/main/java/io/coffer/deploy/node/HostKey.java",
             "metaserver/src/main/java/io/coffer/metaserver/join/ClientCertificateIssuer.java",

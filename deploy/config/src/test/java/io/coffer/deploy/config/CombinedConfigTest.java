@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
+import io.coffer.common.suite.Sources;
 import io.coffer.common.unit.DataSize;
 import io.coffer.metaserver.background.group.SplitLimits;
 import java.net.InetAddress;
@@ -24,7 +25,12 @@ final class CombinedConfigTest {
     }
 
     private static ConfigSource sample(String name) throws ConfigException {
-        return ConfigSource.ofFile("src/main/package/conf/" + name + ".yaml", Map.of(), Set.of());
+        return ConfigSource.ofFile(
+                Sources.root()
+                        .resolve("deploy/src/main/package/conf/" + name + ".yaml")
+                        .toString(),
+                Map.of(),
+                Set.of());
     }
 
     @Test

@@ -496,15 +496,17 @@ final class AdminCommandTest extends AdminCommandFixture {
     @Test
     void anAddressWithTlsForAPortWithoutItIsExplained() throws IOException {
         try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> {
-                try (Socket client = plain.accept()) {
-                    // Like a real server, it answers only a request. The JDK may take earlier bytes for a stale
-                    // connection, and open another.
-                    client.getInputStream().read();
-                    client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-                    client.getInputStream().transferTo(OutputStream.nullOutputStream());
-                } catch (IOException _) {
-                    // The command has hung up.
+            // Like a real server, it answers every connection. The JDK's client sometimes tries a second one.
+            Thread.ofPlatform().daemon().start(() -> {
+                while (!plain.isClosed()) {
+                    try (Socket client = plain.accept()) {
+                        client.getInputStream().read();
+                        client.getOutputStream()
+                                .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                        client.getInputStream().transferTo(OutputStream.nullOutputStream());
+                    } catch (IOException _) {
+                        // The command has hung up.
+                    }
                 }
             });
             environment.put("COFFER_ADMIN", "https://127.0.0.1:" + plain.getLocalPort());

@@ -172,6 +172,8 @@ final class HostReplacementTest {
                 Stream<Path> disks = Files.walk(host.root.resolve("disks"))) {
             return Stream.concat(state, disks.filter(file -> file.endsWith("seed")))
                     .filter(Files::isRegularFile)
+                    // The audit log has no secrets, and a removal must not erase the record of changes.
+                    .filter(file -> !file.getParent().endsWith("audit"))
                     .filter(file -> Stream.of("lock", "metaservers", "removed-nodes", "removed-in-order")
                             .noneMatch(file::endsWith))
                     .toList();
