@@ -34,6 +34,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- The simulations of the utilities' test jar need it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-common</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
