@@ -29,7 +29,9 @@ const MOMENT: Notation<string> = {
     return seconds ? relativeTime(Date.now() - seconds * 1000) : moment;
   },
   explain: (moment, text) =>
-    isDayOrMoment(moment) ? (clockChangeNote(text.trim().replace(" ", "T"), new Date(moment)) ?? exactTime(moment)) : "",
+    isDayOrMoment(moment)
+      ? (clockChangeNote(text.trim().replace(" ", "T"), new Date(moment)) ?? exactTime(moment))
+      : "",
   remedy: common.notMoment,
 };
 
