@@ -61,7 +61,13 @@ final class Tour {
 
     private void open(String address) {
         console.go("/nowhere").text("This page is not available").waitFor();
-        console.go(address).link("Manual for this page").waitFor();
+        try {
+            // The address of a file opens a drawer in front of the page.
+            console.go(address);
+            page.locator("main [aria-label='Manual for this page']").first().waitFor();
+        } catch (PlaywrightException e) {
+            throw new AssertionError(address + " has not opened: " + page.innerText("body"), e);
+        }
         checks.settle();
     }
 
