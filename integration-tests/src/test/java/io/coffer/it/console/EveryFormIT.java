@@ -6,6 +6,7 @@ import io.coffer.common.suite.Suite;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.ExpirationStatus;
+import software.amazon.awssdk.services.s3.model.LifecycleRule;
 
 /**
  * Presses every button of every page on a narrow screen, and holds each form and field to the rules of {@link FormChecks}. It finds them by itself.
@@ -51,6 +54,16 @@ final class EveryFormIT {
         store.s3().createBucket(create -> create.bucket("archive").objectLockEnabledForBucket(true));
         store.s3().createBucket(create -> create.bucket("cold"));
         store.s3().putObject(put -> put.bucket("archive").key("notes.txt"), RequestBody.fromString("notes"));
+        // A field for a day appears only after a choice, or in a rule that has one.
+        LifecycleRule dated = LifecycleRule.builder()
+                .id("dated")
+                .status(ExpirationStatus.ENABLED)
+                .filter(filter -> filter.prefix("old/"))
+                .expiration(expiration -> expiration.date(Instant.parse("2099-01-01T00:00:00Z")))
+                .build();
+        store.s3()
+                .putBucketLifecycleConfiguration(
+                        put -> put.bucket("archive").lifecycleConfiguration(rules -> rules.rules(dated)));
         String policy =
                 "{\\\"Statement\\\":{\\\"Effect\\\":\\\"Allow\\\",\\\"Action\\\":\\\"s3:GetObject\\\",\\\"Resource\\\":\\\"*\\\"}}";
         for (String call : List.of(
