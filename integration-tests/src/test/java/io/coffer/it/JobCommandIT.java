@@ -39,6 +39,10 @@ class JobCommandIT {
             "metaserver/src/main/java/io/coffer/metaserver/backup/SeedKeeper.java",
             "deploy/processes/src/main/java/io/coffer/deploy/node/ClusterKeyFile.java",
             "deploy/processes/src/main/java/io/coffer/deploy/node/HostKey.java",
+            "deploy/processes/src/main/java/io/coffer/deploy/node/DriverWork.java",
+            "deploy/processes/src/main/java/io/coffer/deploy/trust/TrustFile.java",
+            "common/rpc/src/main/java/io/coffer/common/renewal/RenewalFollower.java",
+            "metaserver/src/main/java/io/coffer/metaserver/backup/LogShipper.java",
             "metaserver/src/main/java/io/coffer/metaserver/join/ClientCertificateIssuer.java",
             "gateway/features/src/main/java/io/coffer/gateway/feature/address/AddressSignal.java",
             "gateway/features/src/main/java/io/coffer/gateway/feature/alert/AlarmDelivery.java");
