@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Backs up again and again with restic on the machine {@code office}, and with a {@link VeeamJob}. No run may fail. */
+/** Backs up again and again with restic on the machine {@code office}, an {@link AwsJob} and a {@link VeeamJob}. No run may fail. */
 final class OfficeBackups implements AutoCloseable {
-    private static final Duration PAUSE = Duration.ofSeconds(8);
+    private static final Duration PAUSE = Duration.ofSeconds(12);
 
     /** Each run replaces one of three files, and keeps a copy of its state under the id of its snapshot. */
     private static final String RESTIC_RUN = """
@@ -30,6 +30,7 @@ final class OfficeBackups implements AutoCloseable {
             """;
 
     final VeeamJob veeam = new VeeamJob();
+    final AwsJob aws;
 
     private final Rack rack;
     private final AtomicInteger runs = new AtomicInteger();
@@ -40,10 +41,11 @@ final class OfficeBackups implements AutoCloseable {
 
     OfficeBackups(Rack rack) {
         this.rack = rack;
+        this.aws = new AwsJob(rack.office);
     }
 
-    /** Takes the lines that were printed for the two targets. */
-    void use(String resticLines, String veeamLines, String authority) throws Exception {
+    /** Takes the lines that were printed for the two targets, and for the key of the bucket {@code files}. */
+    void use(String resticLines, String veeamLines, String awsLines, String authority) throws Exception {
         Rack.note(resticLines + veeamLines);
         rack.office.sh("cat > ca.pem <<< '" + authority + "'; cat > office.env <<'END'\n" + resticLines + "\nEND");
         rack.office.sh("""
@@ -53,11 +55,12 @@ final class OfficeBackups implements AutoCloseable {
                 . ./office.env
                 export -p | grep -E ' (RESTIC|AWS|SSL)_' > client.env
                 """);
+        aws.use(TargetKey.in(awsLines));
         veeamKey = TargetKey.in(veeamLines);
         connectVeeam(authority);
     }
 
-    /** Gives both programs other certificates to trust, while they are stopped. */
+    /** Gives the programs other certificates to trust, while they are stopped. */
     void trust(String authority) throws Exception {
         rack.office.sh(". ./client.env; tee ca.pem \"$RESTIC_CACERT\" <<< '" + authority + "'");
         connectVeeam(authority);
@@ -75,6 +78,7 @@ final class OfficeBackups implements AutoCloseable {
         loop = new FutureTask<>(() -> {
             do {
                 rack.office.sh(". ./client.env\n" + RESTIC_RUN);
+                aws.backUp();
                 veeam.backUp(veeamClient);
                 runs.incrementAndGet();
             } while (!stopped.await(PAUSE.toSeconds(), TimeUnit.SECONDS));
@@ -104,6 +108,7 @@ final class OfficeBackups implements AutoCloseable {
     void restoreAll() throws Exception {
         rack.office.sh(". ./client.env\n" + RESTIC_RESTORE);
         assertThat(rack.office.sh("ls states").lines()).hasSize(runs.get());
+        aws.restoreAll();
         veeam.restoreAll(veeamClient);
         Rack.note(runs + " backups of each program are restored");
     }

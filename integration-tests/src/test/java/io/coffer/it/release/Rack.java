@@ -23,17 +23,16 @@ final class Rack implements AutoCloseable {
 
     private static final int SHARED = 100;
 
-    /** All hosts share the processors and the memory of one machine. */
-    private static final String SMALL_HOST =
-            "mkdir -p /etc/coffer; printf '%%s\\n' 'COFFER_JAVA_OPTS=-XX:TieredStopAtLevel=1%s' COFFER_MEMORY=2GiB > /etc/coffer/node.env";
-
     final HostNetwork network;
     final SystemdHost office;
 
     private final Path directory;
     private final Map<Integer, RackHost> hosts = new TreeMap<>();
     private Map<String, Path> mounts = Map.of();
-    private String javaOption = "";
+    private String clockOption = "";
+
+    /** Whether the hosts get settings that spare the processors and the memory, which they share. */
+    private boolean isSmall = true;
 
     private Rack(Path directory, HostNetwork network, SystemdHost office) {
         this.directory = directory;
@@ -51,7 +50,7 @@ final class Rack implements AutoCloseable {
             Rack rack = new Rack(
                     directory,
                     network,
-                    SystemdHost.boot(directory, "office", network, OFFICE, Map.of(), "restic", "prometheus"));
+                    SystemdHost.boot(directory, "office", network, OFFICE, Map.of(), "restic", "prometheus", "awscli"));
             rack.name(rack.office);
             return rack;
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -64,19 +63,41 @@ final class Rack implements AutoCloseable {
         return network.address(SHARED);
     }
 
-    /** Gives the hosts that boot from now on the clock in a file. Returns the JVM's option for it. */
-    String useClock(Path file) {
+    /** Gives the hosts that boot from now on the clock in a file. */
+    void useClock(Path file) {
         mounts = Map.of("/opt/clock", file);
-        javaOption = " -Dcoffer.clock-error-file=/opt/clock";
-        return javaOption.strip();
+        clockOption = "-Dcoffer.clock-error-file=/opt/clock";
+    }
+
+    /** The prefix of a command that must have the hosts' clock. */
+    String withClock() {
+        return clockOption.isEmpty() ? "" : "export COFFER_JAVA_OPTS=" + clockOption + "; ";
+    }
+
+    /** The hosts that boot from now on get no settings. */
+    void keepDefaults() {
+        isSmall = false;
+    }
+
+    /** Runs {@code coffer admin} on the first host. */
+    String admin(String words) throws IOException, InterruptedException {
+        return host(1).sh(withClock() + "coffer admin " + words);
     }
 
     /** Boots a fresh system without the package, whose blank drives are not plugged in. It takes the place of any host that had the number. */
     RackHost boot(int number, String... serials) throws IOException, InterruptedException {
-        RackHost host = new RackHost(directory, "store-" + number, network, number, mounts, serials);
+        return boot(directory, number, serials);
+    }
+
+    /** The same with the system's files in this directory. */
+    RackHost boot(Path systemDisk, int number, String... serials) throws IOException, InterruptedException {
+        RackHost host = new RackHost(directory, systemDisk, "store-" + number, network, number, mounts, serials);
         hosts.put(number, host);
         name(host.system);
-        host.system.sh(SMALL_HOST.formatted(javaOption));
+        if (isSmall || !clockOption.isEmpty()) {
+            host.system.sh("mkdir -p /etc/coffer; cat > /etc/coffer/node.env <<< 'COFFER_JAVA_OPTS=%s%s'"
+                    .formatted(clockOption, isSmall ? " -XX:TieredStopAtLevel=1\nCOFFER_MEMORY=2GiB" : ""));
+        }
         return host;
     }
 
@@ -111,19 +132,28 @@ final class Rack implements AutoCloseable {
             network.cut(number);
         }
         for (int number : numbers) {
+            kill(number);
             drives(number).close();
-            // The kernel of a real host takes its addresses with it.
-            Release.run(
-                    directory,
-                    Map.of(),
-                    "ip",
-                    "-n",
-                    network.namespace(number),
-                    "address",
-                    "flush",
-                    "to",
-                    sharedAddress());
         }
+    }
+
+    /** Cuts the power of a host until {@link #start}. */
+    void kill(int number) throws IOException, InterruptedException {
+        network.cut(number);
+        host(number).kill();
+        // The kernel of a real host takes its addresses with it.
+        Release.run(directory, Map.of(), "ip", "-n", network.namespace(number), "address", "flush", "to", sharedAddress());
+    }
+
+    void start(int number) throws IOException, InterruptedException {
+        network.heal(number);
+        host(number).start();
+    }
+
+    /** Takes a host out of the rack. */
+    void discard(int number) throws IOException, InterruptedException {
+        destroy(number);
+        hosts.remove(number);
     }
 
     /** Gives the fresh systems of destroyed hosts the drives with these serial numbers, whose first digit is their first host. */
@@ -139,12 +169,13 @@ final class Rack implements AutoCloseable {
         }
     }
 
-    /** The access key and the secret in a file among the keys of a host's metaserver. */
-    List<String> keyIn(int number, String file) throws IOException, InterruptedException {
-        return host(number)
+    /** The access key in a file among the keys of a host's metaserver. */
+    TargetKey keyIn(int number, String file) throws IOException, InterruptedException {
+        List<String> pair = host(number)
                 .sh("awk '{print $2}' /var/lib/coffer/metaserver/keys/" + file)
                 .lines()
                 .toList();
+        return new TargetKey(pair.get(0), pair.get(1));
     }
 
     /** The hosts that have the shared address. */

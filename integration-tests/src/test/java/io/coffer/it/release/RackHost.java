@@ -76,17 +76,20 @@ final class RackHost implements AutoCloseable {
     /** @param serials the drives that the host may get; none is plugged in yet */
     RackHost(Path parent, String name, HostNetwork network, int number, String... serials)
             throws IOException, InterruptedException {
-        this(parent, name, network, number, Map.of(), serials);
+        this(parent, parent, name, network, number, Map.of(), serials);
     }
 
-    /** @param mounts files of this machine, by their paths in the host */
-    RackHost(Path parent, String name, HostNetwork network, int number, Map<String, Path> mounts, String... serials)
+    /**
+     * @param systemDisk the directory for the system's own files
+     * @param mounts files of this machine, by their paths in the host
+     */
+    RackHost(Path parent, Path systemDisk, String name, HostNetwork network, int number, Map<String, Path> mounts, String... serials)
             throws IOException, InterruptedException {
         directory = Files.createTempDirectory(parent, name);
         for (String serial : serials) {
             run("truncate", "--size=6G", serial);
         }
-        system = SystemdHost.boot(directory, name, network, number, mounts, "keepalived", "nftables");
+        system = SystemdHost.boot(Files.createTempDirectory(systemDisk, name), name, network, number, mounts, "keepalived", "nftables");
     }
 
     /** Plugs in those drives that are not there, and lets the host see the file systems of all. */
@@ -111,7 +114,18 @@ final class RackHost implements AutoCloseable {
 
     /** Takes over a drive of a host that is off. It still has to be plugged in. */
     void take(RackHost former, String serial) throws IOException {
-        Files.move(former.directory.resolve(serial), directory.resolve(serial));
+        Files.move(former.image(serial), image(serial));
+    }
+
+    /** The raw content of a drive. */
+    Path image(String serial) {
+        return directory.resolve(serial);
+    }
+
+    /** Keeps the image of a blank drive that is not plugged in on another file system. */
+    void moveImage(String serial, Path target) throws IOException, InterruptedException {
+        run("mv", serial, target.toString());
+        Files.createSymbolicLink(image(serial), target.resolve(serial));
     }
 
     String device(String serial) {

@@ -178,15 +178,11 @@ final class Ransomware {
         return storedBytes;
     }
 
-    /**
-     * None of its credentials works any more.
-     *
-     * @param renewed the authority of the certificates that the store shows by now
-     */
-    void requireShutOut(String renewed) throws IOException, InterruptedException, GeneralSecurityException {
+    /** None of its credentials works any more. */
+    void requireShutOut() throws IOException, InterruptedException, GeneralSecurityException {
         assertThat(admin("whoami").code()).isOne();
         for (TargetKey key : keys) {
-            try (S3Client s3 = key.client(rack, renewed)) {
+            try (S3Client s3 = key.client(rack, authority)) {
                 refused(() -> s3.listObjectsV2(list -> list.bucket("office")), "InvalidAccessKeyId");
             }
         }

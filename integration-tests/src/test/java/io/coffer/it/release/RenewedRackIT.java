@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnCluster;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -27,10 +26,8 @@ import tools.jackson.databind.JsonNode;
 @OwnCluster
 @Tag(Suite.RELEASE)
 class RenewedRackIT {
-    private static final int COPIED = 2;
+    private static final int COPIED = HostCopy.HOST;
     private static final String BUCKET = "load";
-    private static final String HOST_FILES = "var/lib/coffer etc/coffer";
-    private static final String ADMIN = "https://s3.example.com:9001";
     private static final Pattern JOIN_LINE = Pattern.compile("coffer join \\S+:9100 \\S+");
 
     @TempDir
@@ -42,10 +39,7 @@ class RenewedRackIT {
     private int objects;
     private String authority = "";
     private String firstRecoveryKey = "";
-    private String stolenLine = "";
-
-    /** Scripts for the office that succeed as long as a stolen credential works, by its name. */
-    private final Map<String, String> stolen = new LinkedHashMap<>();
+    private HostCopy copy;
 
     @Test
     void theClientsNoticeNothingAndTheCopyBecomesWorthless() throws Exception {
@@ -55,11 +49,11 @@ class RenewedRackIT {
             backups = jobs;
             try {
                 setUp();
-                steal();
+                copy = new HostCopy(rack);
                 renewUnderLoad();
-                tryStolenCredentials();
+                copy.requireSecretsRefused();
                 switchCertificates();
-                startCopy();
+                copy.start();
                 String recoveryKey = renew("second", "store-1,store-3,store-4");
                 removeCopy();
                 bringHostBack();
@@ -92,39 +86,16 @@ class RenewedRackIT {
         host(1).sh("""
                 coffer admin backup-target office --for restic > office.env
                 coffer admin backup-target veeam --for veeam > veeam.env
+                coffer admin bucket create files
+                coffer admin key create --own --purpose write --bucket files > files.key
                 coffer admin bucket create load
                 """);
-        JsonNode key = json(admin("key create --account root --purpose write --bucket load --json"));
+        JsonNode key = json(rack.admin("key create --account root --purpose write --bucket load --json"));
         loadKey = new TargetKey(
                 key.path("accessKey").asString(), key.path("secretKey").asString());
 
         authority = host(1).sh("cat /etc/coffer/ca.pem");
-        backups.use(host(1).sh("cat office.env"), host(1).sh("cat veeam.env"), authority);
-    }
-
-    /** The metadata on the copied host have the root key and the join line too. */
-    private void steal() throws Exception {
-        // The exit code 1 says that a file has changed meanwhile.
-        host(COPIED).sh("tar -C / -cSf copy.tar " + HOST_FILES + " || [ $? = 1 ]");
-        stolenLine = find(JOIN_LINE, admin("token create --role host --bare"));
-        rack.office.install();
-
-        List<String> root = rack.keyIn(1, "root");
-        stolen.put("the root key", whoAmI(root));
-        stolen.put("the host's key", whoAmI(rack.keyIn(COPIED, "host")));
-        String curl = "curl -fsS --cacert ca.pem -H 'X-Coffer-Session: cookie' " + ADMIN;
-        rack.office.sh(curl
-                + "/v1/session -c cookies -d '{\"accessKey\": \"%s\", \"secretKey\": \"%s\"}'"
-                        .formatted(root.get(0), root.get(1)));
-        stolen.put("the session", curl + "/v1/disks -b cookies");
-        for (String script : stolen.values()) {
-            rack.office.sh(script);
-        }
-    }
-
-    private static String whoAmI(List<String> pair) {
-        return "COFFER_ACCESS_KEY='%s' COFFER_SECRET_KEY='%s' coffer admin whoami --admin %s --ca ca.pem"
-                .formatted(pair.get(0), pair.get(1), ADMIN);
+        backups.use(host(1).sh("cat office.env"), host(1).sh("cat veeam.env"), host(1).sh("cat files.key"), authority);
     }
 
     private void renewUnderLoad() throws Exception {
@@ -146,24 +117,13 @@ class RenewedRackIT {
                 .strip();
     }
 
-    private void tryStolenCredentials() throws Exception {
-        for (Map.Entry<String, String> credential : stolen.entrySet()) {
-            assertThat(refused(rack.office, credential.getValue()))
-                    .as(credential.getKey())
-                    .containsPattern("does not exist|error: 40[13]");
-        }
-        refused(rack.office, stolenLine + " --yes --roles gateway");
-        assertThat(json(admin("host list --json"))).hasSize(Rack.HOSTS);
-        rack.office.sh(whoAmI(rack.keyIn(1, "root")));
-    }
-
     private void switchCertificates() throws Exception {
         rack.office.sh("cp ca.pem former.pem");
-        authority = admin("certificate authority");
+        authority = rack.admin("certificate authority");
         assertThat(host(1).sh("cat /etc/coffer/ca.pem")).isEqualToIgnoringWhitespace(authority);
         backups.trust(authority);
         backups.start();
-        note(admin("certificate switch --yes"));
+        note(rack.admin("certificate switch --yes"));
         for (int number : rack.numbers()) {
             await(() -> assertThat(rack.office
                             .attempt("curl -sS --cacert former.pem https://store-" + number + ":9000")
@@ -174,42 +134,17 @@ class RenewedRackIT {
         backups.stop();
     }
 
-    /** The copy takes the place of its host, with the same address and drive. */
-    private void startCopy() throws Exception {
-        SystemdHost host = host(COPIED);
-        host.sh("systemctl stop coffer-node");
-        await(() -> assertThat(nodesUp()).isEmpty());
-        host.sh("tar -C / -cSf own.tar %s; cd /; rm -r %1$s; tar -xf /root/copy.tar".formatted(HOST_FILES));
-        host.sh("journalctl --lines=1 --cursor-file=before; systemctl start --no-block coffer-node");
-        await(() -> assertThat(host.sh("cp before after; journalctl --cursor-file=after --unit=coffer-node"))
-                .contains("the cluster has a new certificate authority"));
-    }
-
     /** The copy has had the whole second renewal to join the cluster, or to serve a later object. */
     private void removeCopy() throws Exception {
-        SystemdHost host = host(COPIED);
-        refused(
-                host,
+        host(COPIED).refuse(
                 "curl -fsS -m 20 --insecure --aws-sigv4 aws:amz:us-east-1:s3 --user %s:%s -H x-amz-content-sha256:UNSIGNED-PAYLOAD https://store-%d:9000/%s/%d -o object"
                         .formatted(loadKey.accessKey(), loadKey.secretKey(), COPIED, BUCKET, objects - 1));
-        assertThat(nodesUp()).as("the nodes of the copy that are up").isEmpty();
-        host.sh("systemctl stop coffer-node; cd /; rm -r %s; tar -xf /root/own.tar".formatted(HOST_FILES));
-    }
-
-    private List<JsonNode> nodesUp() throws Exception {
-        List<JsonNode> nodes = json(admin("node list --json"))
-                .valueStream()
-                .filter(node -> node.toString().contains("store-" + COPIED))
-                .toList();
-        assertThat(nodes).isNotEmpty();
-        return nodes.stream()
-                .filter(node -> node.path("state").asString().equals("UP"))
-                .toList();
+        copy.remove();
     }
 
     private void bringHostBack() throws Exception {
-        assertThat(admin("secrets status")).contains("Left out: store-" + COPIED);
-        note(host(COPIED).sh(find(JOIN_LINE, admin("token create --role host --bare")) + " --yes"));
+        assertThat(rack.admin("secrets status")).contains("Left out: store-" + COPIED);
+        note(host(COPIED).sh(find(JOIN_LINE, rack.admin("token create --role host --bare")) + " --yes"));
         awaitHealth();
     }
 
@@ -217,7 +152,7 @@ class RenewedRackIT {
         // The backup on the data disks must have the host's return.
         String now = host(1).sh("date -u +%FT%TZ; coffer admin bucket create last > /dev/null")
                 .strip();
-        await(() -> assertThat(json(admin("health --json"))
+        await(() -> assertThat(json(rack.admin("health --json"))
                         .at("/diskBackup/completeUntil")
                         .asString())
                 .isGreaterThan(now));
@@ -227,7 +162,7 @@ class RenewedRackIT {
             host(number).install();
         }
         String recover = "echo %s > recovery.key; coffer recover --yes --key-file recovery.key";
-        assertThat(refused(host(1), recover.formatted(firstRecoveryKey))).contains("does not open the backup");
+        assertThat(host(1).refuse(recover.formatted(firstRecoveryKey))).contains("does not open the backup");
 
         try (ExecutorService terminal = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<String> recovery =
@@ -249,15 +184,7 @@ class RenewedRackIT {
         try (S3Client s3 = loadKey.client(rack, authority)) {
             IntStream.range(0, objects).forEach(number -> SteadyLoad.verify(s3, BUCKET, number));
         }
-        refused(rack.office, stolen.values().iterator().next());
-    }
-
-    /** Returns the output of a script that must fail. */
-    private static String refused(SystemdHost host, String script) throws Exception {
-        SystemdHost.Result result = host.attempt(script);
-        note(script + "\n" + result.output().indent(4));
-        assertThat(result.code()).as("%s%n%s", script, result.output()).isNotZero();
-        return result.output();
+        copy.requireSecretsRefused();
     }
 
     private static String find(Pattern pattern, String text) {
@@ -268,22 +195,18 @@ class RenewedRackIT {
 
     private void awaitHealth() {
         await(() -> {
-            JsonNode status = json(admin("status --json"));
+            JsonNode status = json(rack.admin("status --json"));
             assertThat(status.path("redundancy").asString()).as("%s", status).isEqualTo("WHOLE");
             assertThat(status.path("healthyDisks").asInt()).isEqualTo(Rack.HOSTS);
-            assertThat(json(admin("node list --json")).findValuesAsString("state"))
+            assertThat(json(rack.admin("node list --json")).findValuesAsString("state"))
                     .containsOnly("UP");
-            assertThat(json(admin("metaserver list --json"))).allSatisfy(group -> {
+            assertThat(json(rack.admin("metaserver list --json"))).allSatisfy(group -> {
                 assertThat(group.path("members")).hasSize(3);
                 assertThat(group.path("behind")).isEmpty();
             });
             assertThat(rack.holders()).hasSize(1);
         });
         note("healthy");
-    }
-
-    private String admin(String words) throws Exception {
-        return host(1).sh("coffer admin " + words);
     }
 
     private SystemdHost host(int number) {

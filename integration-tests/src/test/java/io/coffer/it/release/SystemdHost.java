@@ -1,5 +1,6 @@
 package io.coffer.it.release;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.coffer.it.HostNetwork;
@@ -180,6 +181,14 @@ public final class SystemdHost implements AutoCloseable {
         return run(script, Path.of("/dev/null"));
     }
 
+    /** Runs a script that must fail, and returns its output. */
+    String refuse(String script) throws IOException, InterruptedException {
+        Result result = attempt(script);
+        assertThat(result.code()).as("%s%n%s", script, result.output()).isNotZero();
+        Rack.note(script + "\n" + result.output().indent(4));
+        return result.output();
+    }
+
     /** Copies a file of this machine into the host. */
     public void copy(Path file, String target) throws IOException, InterruptedException {
         Result result = run("cat > '" + target + "'", file);
@@ -223,6 +232,25 @@ public final class SystemdHost implements AutoCloseable {
         }
     }
 
+    /** Stops all processes until the result is closed. The kernel still accepts connections. */
+    AutoCloseable freeze() throws IOException {
+        Path unified = Path.of("/sys/fs/cgroup/unified");
+        String group = Files.readAllLines(Path.of("/proc/" + init + "/cgroup")).stream()
+                .filter(line -> line.startsWith("0::"))
+                .map(line -> line.replaceFirst("^0::/(.*coffer-host[^/]*).*", "$1"))
+                .findFirst()
+                .orElseThrow();
+        Path state = (Files.exists(unified) ? unified : unified.getParent()).resolve(group + "/cgroup.freeze");
+        Files.writeString(state, "1");
+        return () -> Files.writeString(state, "0");
+    }
+
+    /** Cuts the power. The end of systemd ends every process of the host. */
+    void kill() throws InterruptedException {
+        ProcessHandle.of(init).filter(_ -> container.isAlive()).ifPresent(ProcessHandle::destroyForcibly);
+        container.waitFor(TIMEOUT);
+    }
+
     private void signalShutdown() {
         container.destroy();
     }
@@ -237,8 +265,6 @@ public final class SystemdHost implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         Runtime.getRuntime().removeShutdownHook(atExit);
-        // Its services need no orderly end, and the end of systemd ends every process of the host.
-        ProcessHandle.of(init).filter(_ -> container.isAlive()).ifPresent(ProcessHandle::destroyForcibly);
-        container.waitFor(TIMEOUT);
+        kill();
     }
 }

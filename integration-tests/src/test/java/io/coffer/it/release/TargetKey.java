@@ -17,12 +17,13 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
-/** The key in the lines that {@code backup-target} prints for restic or Veeam. */
+/** An access key of the rack's cluster. */
 record TargetKey(String accessKey, String secretKey) {
+    /** The key in the lines that {@code key create} prints, or {@code backup-target} for restic or Veeam. */
     static TargetKey in(String lines) {
         return new TargetKey(
-                find(lines, "(?:AWS_ACCESS_KEY_ID=|Access key: +)(\\S+)"),
-                find(lines, "(?:AWS_SECRET_ACCESS_KEY=|Secret key: +)(\\S+)"));
+                find(lines, "(?:AWS_ACCESS_KEY_ID=|Access key: +|accessKey +)(\\S+)"),
+                find(lines, "(?:AWS_SECRET_ACCESS_KEY=|Secret key: +|secretKey +)(\\S+)"));
     }
 
     private static String find(String lines, String regex) {
@@ -32,6 +33,12 @@ record TargetKey(String accessKey, String secretKey) {
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no key in " + lines))
                 .group(1);
+    }
+
+    /** A script for the office that succeeds if the admin API accepts this key. */
+    String whoAmI() {
+        return "COFFER_ACCESS_KEY='%s' COFFER_SECRET_KEY='%s' coffer admin whoami --admin https://s3.example.com:9001 --ca ca.pem"
+                .formatted(accessKey, secretKey);
     }
 
     /** A client of the shared name with the SDK's default retries, which trusts only this authority. */
