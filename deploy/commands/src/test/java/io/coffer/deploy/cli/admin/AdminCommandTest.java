@@ -309,6 +309,16 @@ final class AdminCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void verifySaysThatAnObjectHasNoChunkToSpare() {
+        answers.put("POST /v1/verify", """
+                {"counts": {"versions": 1, "degraded": 1}, "next": "", "objects": [
+                  {"verdict": "DEGRADED", "bucket": "b", "key": "a", "versionId": "null", "worstExtent": {
+                    "verdict": "DEGRADED", "scheme": "ec-4+2", "spare": 0, "chunks": []}}]}""");
+        assertThat(run("verify")).isEqualTo(3);
+        assertThat(out.toString()).contains("ec-4+2 cannot lose another chunk");
+    }
+
+    @Test
     void verifyPrintsKeysAsTextAndEndsWithTheCodeOfTheWorstVerdict() {
         answers.put("POST /v1/verify", """
                 {"counts": {"versions": 2, "whole": 1, "lost": 1}, "next": "", "objects": [

@@ -33,7 +33,7 @@ final class VerifyText {
                             : "and no disk that is away could make up for that"));
         } else {
             reasons.add(extent.scheme()
-                    + (spare == 0 ? " bears no further loss" : " can lose " + count(spare, "more chunk")));
+                    + (spare == 0 ? " cannot lose another chunk" : " can lose " + count(spare, "more chunk")));
         }
         for (ChunkFault chunk : extent.chunks()) {
             String state = chunk.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
