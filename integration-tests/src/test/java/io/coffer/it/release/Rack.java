@@ -23,6 +23,9 @@ final class Rack implements AutoCloseable {
 
     private static final int SHARED = 100;
 
+    /** debootstrap does not find the last one, which {@code aws} needs under a virtual name. */
+    private static final String[] OFFICE_PACKAGES = {"restic", "prometheus", "awscli", "python3-cffi-backend"};
+
     final HostNetwork network;
     final SystemdHost office;
 
@@ -50,7 +53,7 @@ final class Rack implements AutoCloseable {
             Rack rack = new Rack(
                     directory,
                     network,
-                    SystemdHost.boot(directory, "office", network, OFFICE, Map.of(), "restic", "prometheus", "awscli"));
+                    SystemdHost.boot(directory, "office", network, OFFICE, Map.of(), OFFICE_PACKAGES));
             rack.name(rack.office);
             return rack;
         } catch (IOException | InterruptedException | RuntimeException e) {
