@@ -11,21 +11,31 @@ final class ApplyTimes {
     private final long[] nanos = new long[KEPT];
     private long count;
     private long lastTerm;
+    private long electedTerm = -1;
     private long ledTerm = -1;
-    private long ledSinceNanos;
+    private long readyTerm = -1;
+    private long readySinceNanos;
 
     /** Is called before anybody can see the effect of the entry. */
     synchronized void note(long term, long index) {
         lastTerm = term;
+        if (term == electedTerm) {
+            ledTerm = term;
+        }
         int slot = (int) (count++ % KEPT);
         indexes[slot] = index;
         nanos[slot] = System.nanoTime();
     }
 
-    /** The last entry is the member's first one as the leader. */
-    synchronized void leads() {
-        ledTerm = lastTerm;
-        ledSinceNanos = System.nanoTime();
+    /** The member has won the election of a term. It may step down or close before it applies an entry of that term, and is then never ready. */
+    synchronized void elected(long term) {
+        electedTerm = term;
+    }
+
+    /** The last entry is the member's first one as the leader, and it still leads. */
+    synchronized void ready() {
+        readyTerm = lastTerm;
+        readySinceNanos = System.nanoTime();
     }
 
     /** Whether the member led the group in the term of its last entry. */
@@ -35,7 +45,7 @@ final class ApplyTimes {
 
     /** The last entry at a moment; empty if the member's last leadership began later, or the moment is too long ago. */
     synchronized OptionalLong lastAt(long moment) {
-        if (!ledLast() || moment - ledSinceNanos < 0) {
+        if (readyTerm != lastTerm || moment - readySinceNanos < 0) {
             return OptionalLong.empty();
         }
         for (long at = count - 1; at >= Math.max(0, count - KEPT); at--) {

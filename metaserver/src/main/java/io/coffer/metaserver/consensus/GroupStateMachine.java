@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -64,6 +65,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
     private final Checkpointer checkpointer;
 
     private final ApplyTimes applyTimes = new ApplyTimes();
+    private volatile LongSupplier currentTerm = () -> -1;
     private volatile long timeMillis;
     private volatile Failures failures = Failures.UNKNOWN;
     private volatile ChangesHash changes = ChangesHash.NONE;
@@ -96,7 +98,9 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
 
     @Override
     public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
-        listener.starting(server.getDivision(id));
+        RaftServer.Division division = server.getDivision(id);
+        currentTerm = division.getInfo()::getCurrentTerm;
+        listener.starting(division);
         super.initialize(server, id, storage);
         RatisFiles.watch(storage.getStorageDir().getCurrentDir(), this);
         getLifeCycle()
@@ -384,7 +388,9 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
         LOG.info("group {}: the leader is {}", group.value(), leader);
-        if (!leader.equals(member.getPeerId())) {
+        if (leader.equals(member.getPeerId())) {
+            applyTimes.elected(currentTerm.getAsLong());
+        } else {
             ready.complete(null);
         }
     }
@@ -392,7 +398,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderMachine,
     /** This server leads, and has applied everything that was committed before. */
     @Override
     public void notifyLeaderReady() {
-        applyTimes.leads();
+        applyTimes.ready();
         ready.complete(null);
         state.leadershipGained();
     }

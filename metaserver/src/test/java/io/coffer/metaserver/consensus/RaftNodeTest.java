@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus;
 
+import static io.coffer.metaserver.consensus.Groups.CLUSTER;
 import static io.coffer.metaserver.consensus.Groups.DATA;
 import static io.coffer.metaserver.consensus.Groups.PATIENCE;
 import static io.coffer.metaserver.consensus.Groups.SELF;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -79,6 +81,36 @@ final class RaftNodeTest {
         }
         try (RaftNode node = alone(directory)) {
             assertThat(get(leading(node, DATA), "a")).isEqualTo("two");
+        }
+    }
+
+    /** Otherwise no stop would name a leader for the group's last entry, and a recovery would ignore the stops of all groups. */
+    @Test
+    void aLeaderThatClosesBeforeItIsReadyCountsAsTheLastOne() throws Exception {
+        try (RaftNode node = alone(directory)) {
+            put(leading(node, DATA), "a", "one");
+        }
+        Path home = directory.resolve(RaftNode.DIRECTORY).resolve(String.valueOf(GroupNames.nameOf(CLUSTER, DATA)));
+        Path slow = Files.createFile(home.resolve(TextState.SLOW));
+        try (RaftNode node = alone(directory)) {
+            ConsensusGroup group = node.group(DATA).orElseThrow();
+            FutureTask<Boolean> stop = new FutureTask<>(() -> {
+                group.stop();
+                return group.log().ledLast();
+            });
+            try {
+                // The replay begins once the new leader has committed its first entry.
+                await().atMost(PATIENCE).until(() -> Files.exists(home.resolve(TextState.STALLED)));
+                Thread stopping = Thread.ofPlatform().start(stop);
+                await().atMost(PATIENCE)
+                        .until(() -> Stream.of(stopping.getStackTrace())
+                                .anyMatch(frame -> frame.getMethodName().equals("stopAndJoin")));
+            } finally {
+                Files.delete(slow);
+            }
+            boolean ledLast = stop.get(1, TimeUnit.MINUTES);
+            assertThat(group.log().applied()).as("the new leader's first entry").isEqualTo(2);
+            assertThat(ledLast).isTrue();
         }
     }
 
