@@ -15,6 +15,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,6 +105,36 @@ final class DiskEraseIT {
                 .as(run.err())
                 .contains("98 %", "overwritten with zeros", "no discard", "remapped sectors");
         assertThat(isZero(host.path("A"))).isTrue();
+    }
+
+    @Test
+    void aDriveThatAppearsDuringTheErasureDoesNotGetItsNameOrItsZeros() throws Exception {
+        unmountAsDiskOfCoffer();
+        String device = host.device("A");
+        Path other = host.path("B");
+        try (RandomAccessFile image = new RandomAccessFile(other.toFile(), "rw")) {
+            image.seek(DRIVE_BYTES - 7);
+            image.writeBytes("PAYROLL");
+        }
+        host.failing = line -> {
+            try {
+                if (line.contains("--offset " + (1L << 30))) {
+                    LoopHost.REAL.run("losetup", "--detach", device);
+                    LoopHost.REAL.attempt(List.of("losetup", device, other.toString()));
+                }
+                // Another program may have taken the loop device.
+                return line.startsWith("blkdiscard")
+                        && !LoopHost.REAL.run("losetup", device).contains(host.root.toString());
+            } catch (SetupException | InterruptedException e) {
+                throw new AssertionError(e);
+            }
+        };
+
+        LoopHost.Run run = host.erase("--yes", "--force", "A");
+
+        assertThat(isZero(other)).as(run.out()).isFalse();
+        // Linux has detached the former loop device by now, so the host must not detach it again.
+        host.plug(DRIVE_BYTES, "A");
     }
 
     private static boolean isZero(Path image) throws IOException {

@@ -105,9 +105,16 @@ final class DiskEraseCommand implements Callable<Integer> {
                 throw new SetupException("the drive " + name + " has changed meanwhile, and is not erased");
             }
             erasure = new DriveErasure(machine.programs(), drive, dialogue);
-            erasure.begin();
+            try {
+                erasure.begin();
+            } catch (SetupException | InterruptedException e) {
+                erasure.close();
+                throw e;
+            }
         }
-        erasure.finish();
+        try (erasure) {
+            erasure.finish();
+        }
     }
 
     private BlockDevice findUnused() throws SetupException, IOException, InterruptedException {

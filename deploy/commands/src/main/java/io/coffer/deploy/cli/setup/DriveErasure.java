@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Erases a drive: zeros over all of it, a check of samples, and then a discard, after which a drive need not return zeros. {@code blkdiscard} opens
  * the drive exclusively. Used by one thread.
  */
-final class DriveErasure {
+final class DriveErasure implements AutoCloseable {
     /** The bytes that one call overwrites. Even a slow drive writes them within {@link Programs#TIMEOUT}. */
     private static final long STEP_BYTES = 1L << 30;
 
@@ -23,10 +23,14 @@ final class DriveErasure {
     private final BlockDevice drive;
     private final Dialogue dialogue;
 
-    DriveErasure(Programs programs, BlockDevice drive, Dialogue dialogue) {
+    /** Each step names the device. Linux gives the name of a vanished drive to the next one that appears, unless the former is still open. */
+    private final FileChannel device;
+
+    DriveErasure(Programs programs, BlockDevice drive, Dialogue dialogue) throws IOException {
         this.programs = programs;
         this.drive = drive;
         this.dialogue = dialogue;
+        this.device = FileChannel.open(Path.of(drive.path()));
     }
 
     /** Overwrites the beginning, after which nothing mounts the drive. */
@@ -94,7 +98,7 @@ final class DriveErasure {
     private void verify() throws SetupException {
         int length = (int) Math.min(SAMPLE_BYTES, drive.bytes());
         ByteBuffer zeros = ByteBuffer.allocate(length);
-        try (FileChannel device = FileChannel.open(Path.of(drive.path()))) {
+        try {
             // This empties the drive's own write cache.
             device.force(true);
             for (int sample = 0; sample < SAMPLES; sample++) {
@@ -113,5 +117,10 @@ final class DriveErasure {
     private SetupException notErased(String reason) {
         return new SetupException(
                 drive.path() + " is not erased, because " + reason + ". Run the command again, or destroy the drive");
+    }
+
+    @Override
+    public void close() throws IOException {
+        device.close();
     }
 }
