@@ -121,11 +121,12 @@ public final class FirstMetaserver {
             throws IOException, MetadataUnavailableException, RefusedException, InterruptedException {
         Optional<CertificateAuthority> authority = CertificateAuthority.load(keys, AUTHORITY_FILE, random);
         if (authority.isEmpty()) {
+            // A crash may have interrupted the file's destruction.
+            keys.destroy(AUTHORITY_FILE + FileSystem.TEMPORARY_SUFFIX);
             return;
         }
         new AuthorityDocument(metadata, new LiveClusterKey(clusterKey), clock, random).store(authority.get(), TIMEOUT);
-        keys.delete(AUTHORITY_FILE);
-        keys.syncDirectory("");
+        keys.destroy(AUTHORITY_FILE);
         LOG.info("stored the certificate authority in the system group");
     }
 }

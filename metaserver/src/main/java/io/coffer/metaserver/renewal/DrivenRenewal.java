@@ -59,7 +59,7 @@ public record DrivenRenewal(Prepared prepared, CertificateAuthority authority, C
     }
 
     void save(FileSystem keys) throws IOException {
-        keys.replace(
+        keys.replaceSecret(
                 FILE,
                 withChecksum(RenewalMessages.DrivenRenewal.newBuilder()
                         .setPrepared(prepared.toMessage())

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.OpenMode;
+import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.fault.CrashPoints;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.RefusedException;
@@ -16,6 +18,7 @@ import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.join.FirstMetaserver.Founded;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -95,6 +98,18 @@ final class FirstMetaserverCrashTest {
         assertThat(first.certificate().getSubjectAlternativeNames())
                 .extracting(name -> name.get(1).toString())
                 .contains("meta-1", "10.0.0.1");
+    }
+
+    @Test
+    void theAuthoritysKeyIsOverwrittenOnceTheGroupHasIt() throws Exception {
+        FileSystem keys = new CrashableFileSystem();
+        Founded founded = first(keys).found(HOSTS);
+        try (StorageFile file = keys.open("authority.pem", OpenMode.READ)) {
+            first(keys).handOver(group, founded.clusterKey());
+            ByteBuffer content = ByteBuffer.allocate((int) file.size());
+            file.readFully(content, 0);
+            assertThat(content.array()).containsOnly(0);
+        }
     }
 
     @Test

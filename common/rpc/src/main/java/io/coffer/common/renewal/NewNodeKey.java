@@ -63,7 +63,7 @@ public final class NewNodeKey {
                 .setKey(ByteString.copyFrom(pair.getPrivate().getEncoded()))
                 .setCertificateRequest(ByteString.copyFrom(CertificateRequest.make(pair, node)))
                 .build();
-        keys.replace(FILE, made.toByteArray());
+        keys.replaceSecret(FILE, made.toByteArray());
         try {
             return new NewNodeKey(made);
         } catch (GeneralSecurityException e) {

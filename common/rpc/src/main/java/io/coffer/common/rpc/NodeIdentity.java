@@ -148,7 +148,7 @@ public record NodeIdentity(
         if (!alsoTrusted.isEmpty()) {
             directory.replace(ALSO_TRUSTED_FILE, new Pem(List.of(), List.of(), trusted()).encode());
         }
-        directory.replace(FILE, new Pem(key, certificates).encode());
+        directory.replaceSecret(FILE, new Pem(key, certificates).encode());
         if (alsoTrusted.isEmpty() && directory.exists(ALSO_TRUSTED_FILE)) {
             directory.delete(ALSO_TRUSTED_FILE);
             directory.syncDirectory("");

@@ -49,9 +49,6 @@ record PendingJoin(NodeId node, PrivateKey key, ByteString request) {
     }
 
     static void forget(FileSystem directory) throws IOException {
-        if (directory.exists(FILE)) {
-            directory.delete(FILE);
-            directory.syncDirectory("");
-        }
+        directory.destroy(FILE);
     }
 }

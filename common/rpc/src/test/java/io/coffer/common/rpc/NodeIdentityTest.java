@@ -7,9 +7,11 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -33,6 +35,23 @@ final class NodeIdentityTest {
 
         assertThat(NodeIdentity.load(files)).contains(identity);
         assertThat(identity.self()).isEqualTo(PeerIdentity.of(identity.certificate()));
+    }
+
+    @Test
+    void leavesNoFormerCopyOfItsKeyOnTheDrive() throws IOException {
+        NodeIdentity identity = cluster.node(Node.Role.GATEWAY);
+        FileSystem files = RealFileSystem.at(directory);
+        PendingJoin.find(files, identity.node(), new SecureRandom());
+        identity.save(files);
+
+        try (InputStream pending = Files.newInputStream(directory.resolve(PendingJoin.FILE));
+                InputStream former = Files.newInputStream(directory.resolve(NodeIdentity.FILE))) {
+            PendingJoin.forget(files);
+            identity.save(files);
+
+            assertThat(pending.readAllBytes()).containsOnly(0);
+            assertThat(former.readAllBytes()).containsOnly(0);
+        }
     }
 
     @Test

@@ -1,9 +1,14 @@
 package io.coffer.common.io;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The steps of {@link FileSystem#destroy}, for the file systems that implement it. */
+/** The steps of {@link FileSystem#destroy} and {@link FileSystem#replaceSecret}, for the file systems that implement them. */
 public final class Destruction {
+    private static final Logger LOG = LoggerFactory.getLogger(Destruction.class);
+
     /** The treatment that a directory entry needs before it is deleted. */
     public enum Entry {
         ABSENT,
@@ -34,6 +39,33 @@ public final class Destruction {
         if (changed) {
             files.syncDirectory(parent);
         }
+    }
+
+    /** A former file that cannot be overwritten, such as one of another user or on a bad sector, is still replaced. */
+    static void replace(FileSystem files, String path, byte[] content, Examiner examiner) throws IOException {
+        try (StorageFile former = openFormer(files, path, examiner)) {
+            files.replace(path, content);
+            try {
+                if (former != null) {
+                    overwrite(former);
+                }
+            } catch (IOException e) {
+                warnOfRemains(path, e);
+            }
+        }
+    }
+
+    private static @Nullable StorageFile openFormer(FileSystem files, String path, Examiner examiner) {
+        try {
+            return examiner.examine(path) == Entry.FILE ? files.open(path, OpenMode.READ_WRITE) : null;
+        } catch (IOException e) {
+            warnOfRemains(path, e);
+            return null;
+        }
+    }
+
+    private static void warnOfRemains(String path, IOException why) {
+        LOG.warn("the former content of {} may stay readable on its drive: {}", path, why.getMessage());
     }
 
     /** Durably replaces the content of a file with zeros. A file that a rename has replaced can be reached only in this way. */

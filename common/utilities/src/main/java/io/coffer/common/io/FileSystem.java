@@ -1,5 +1,6 @@
 package io.coffer.common.io;
 
+import io.coffer.common.io.Destruction.Entry;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -65,6 +66,14 @@ public interface FileSystem extends SmallFiles {
         }
         rename(temporary, path);
         syncDirectory(StoragePaths.parent(path));
+    }
+
+    /**
+     * Like {@link #replace}, and then overwrites the former content, which a later {@link #destroy} could not reach. That has the same limits, and a
+     * crash can prevent it. A file system that has links must override this method, so that their content stays.
+     */
+    default void replaceSecret(String path, byte[] content) throws IOException {
+        Destruction.replace(this, path, content, entry -> exists(entry) ? Entry.FILE : Entry.ABSENT);
     }
 
     /** The names (not paths) in a directory, sorted. */

@@ -387,6 +387,11 @@ public final class RealFileSystem implements FileSystem {
         Destruction.destroy(this, path, entry -> translated(() -> examineForDestruction(below(entry))));
     }
 
+    @Override
+    public void replaceSecret(String path, byte[] content) throws IOException {
+        Destruction.replace(this, path, content, entry -> translated(() -> examineForDestruction(below(entry))));
+    }
+
     /** Also makes a read-only file writable, which keys often are. */
     private static Destruction.Entry examineForDestruction(Path real) throws IOException {
         if (!exists(real, LinkOption.NOFOLLOW_LINKS)) {

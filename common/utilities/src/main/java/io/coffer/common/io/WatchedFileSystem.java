@@ -61,6 +61,11 @@ public final class WatchedFileSystem implements FileSystem {
     }
 
     @Override
+    public void replaceSecret(String path, byte[] content) throws IOException {
+        calls.run(WRITE, () -> files.replaceSecret(path, content));
+    }
+
+    @Override
     public void rename(String from, String to) throws IOException {
         calls.run(WRITE, () -> files.rename(from, to));
     }

@@ -88,7 +88,7 @@ public final class ClusterKey {
 
     /** Durable when this returns. */
     public void save(FileSystem directory) throws IOException {
-        directory.replace(FILE, bytes());
+        directory.replaceSecret(FILE, bytes());
     }
 
     /** A copy with all versions, for a file, a backup or another node. */

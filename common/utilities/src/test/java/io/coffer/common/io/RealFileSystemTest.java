@@ -67,6 +67,18 @@ class RealFileSystemTest extends FileSystemContract {
     }
 
     @Test
+    void aReplacedSecretLeavesContentThatOtherNamesStillUse() throws Exception {
+        Path outside = Files.writeString(directory.resolve("outside"), "kept");
+        Files.createSymbolicLink(directory.resolve("soft"), outside);
+        files.replaceSecret("soft", new byte[] {1});
+        Files.createLink(directory.resolve("hard"), outside);
+        files.replaceSecret("hard", new byte[] {2});
+        assertThat(outside).hasContent("kept");
+        assertThat(files.readSmall("soft", 1)).containsExactly(1);
+        assertThat(files.readSmall("hard", 1)).containsExactly(2);
+    }
+
+    @Test
     void onlyItsOwnerMayEnterAPrivateDirectory() throws Exception {
         RealFileSystem.at(directory).createPrivateDirectory("private");
         assertThat(Files.getPosixFilePermissions(directory.resolve("private")))

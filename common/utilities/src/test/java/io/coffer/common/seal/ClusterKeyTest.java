@@ -3,11 +3,18 @@ package io.coffer.common.seal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The versions of a cluster key, and the sealers that follow them through a renewal. */
 final class ClusterKeyTest {
@@ -40,6 +47,17 @@ final class ClusterKeyTest {
         assertThat(shared.newest()).isEqualTo(second);
         assertThat(used.sealing()).isEqualTo(second);
         assertThat(used.first()).isEqualTo(first);
+    }
+
+    @Test
+    void savingOverwritesTheFormerFile(@TempDir Path directory) throws IOException {
+        FileSystem keys = RealFileSystem.at(directory);
+        shared.save(keys);
+        try (InputStream former = Files.newInputStream(directory.resolve(ClusterKey.FILE))) {
+            used.save(keys);
+            assertThat(former.readAllBytes()).containsOnly(0);
+        }
+        assertThat(ClusterKey.load(keys)).contains(used);
     }
 
     @Test

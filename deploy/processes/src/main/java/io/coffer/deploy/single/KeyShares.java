@@ -397,7 +397,7 @@ final class KeyShares {
             if (Arrays.equals(files.get(name), content)) {
                 keys.syncDirectory(""); // a killed process may have left the entry unsynced
             } else {
-                keys.replace(name, content);
+                keys.replaceSecret(name, content);
             }
         });
     }

@@ -135,9 +135,6 @@ final class FormerMetaserver {
             out.accept("The former metadata stay in " + config.directory() + "/" + former
                     + ". Delete them once the recovered cluster is well.");
         }
-        if (directory.exists(certificate)) {
-            directory.delete(certificate);
-            directory.syncDirectory(RootCredentials.KEYS);
-        }
+        directory.destroy(certificate);
     }
 }
