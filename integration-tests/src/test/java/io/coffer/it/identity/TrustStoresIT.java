@@ -95,6 +95,7 @@ final class TrustStoresIT {
 
     enum Client {
         OPENSSL("openssl"),
+        GNUTLS("gnutls-cli"),
         GO("go"),
         JAVA(""),
         CHROMIUM("chromium certutil");
@@ -158,6 +159,8 @@ final class TrustStoresIT {
         serve("common name", BANK, forged("CN=" + BANK, chain));
         serve("wildcard as common name", BANK, forged("CN=*.bank.example", chain));
         serve("common name after the permitted one", BANK, forged("CN=invalid,CN=*.bank.example", chain));
+        String afterAuthority = authority.certificate().getSubjectX500Principal() + ",CN=*.bank.example";
+        serve("common name after the authority's", BANK, forged(afterAuthority, chain));
         serve("common name beside own address", BANK, forged("CN=*.bank.example", chain, LOOPBACK));
         serve("foreign address", FOREIGN_ADDRESS, forged("", chain, FOREIGN_ADDRESS));
         serve("without a chain", BANK, forged("", "", BANK));
@@ -166,11 +169,16 @@ final class TrustStoresIT {
         serve("address under names", FOREIGN_ADDRESS, forged("", ofLabel, FOREIGN_ADDRESS));
 
         assertThat(accepted(client, newest.roots())).containsExactlyInAnyOrderElementsOf(ofCluster);
-        assertThat(accepted(client, older.roots())).containsExactlyInAnyOrderElementsOf(ofOlder);
         assertThat(accepted(
                         client,
                         List.of(newest.roots().getFirst(), successor.roots().getFirst())))
                 .containsExactlyInAnyOrderElementsOf(ofBoth);
+        if (client == Client.GNUTLS) {
+            // It looks for a trusted certificate only at a chain's end, so an old file does not serve a longer chain.
+            assertThat(accepted(client, List.of(authority.certificate()))).contains("numbered", "without a chain");
+            return;
+        }
+        assertThat(accepted(client, older.roots())).containsExactlyInAnyOrderElementsOf(ofOlder);
         // The file of release 0.5.0 still verifies the cluster, and shows that the forgeries work without constraints.
         assertThat(accepted(client, List.of(authority.certificate())))
                 .containsAll(ofCluster)
@@ -245,6 +253,7 @@ final class TrustStoresIT {
                 .toString();
         switch (client) {
             case OPENSSL -> visitWithOpenSsl(file);
+            case GNUTLS -> visitWithGnuTls(file);
             case GO -> visitWithGo(file);
             case JAVA -> visitWithJava(roots);
             case CHROMIUM -> visitWithChromium(roots);
@@ -267,6 +276,12 @@ final class TrustStoresIT {
                     "-verify_return_error",
                     check,
                     site.host);
+        }
+    }
+
+    private void visitWithGnuTls(String roots) throws Exception {
+        for (Site site : sites) {
+            run("gnutls-cli", "--x509cafile", roots, "--verify-hostname", site.host, site.socket());
         }
     }
 

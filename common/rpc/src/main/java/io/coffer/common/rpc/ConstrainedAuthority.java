@@ -24,8 +24,9 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 
 /**
- * The certificates through which clients trust an authority only for the cluster's hosts. A root signs an intermediate certificate with name constraints for
- * the authority's key. The root's own key is never stored, so nobody can widen them. Java ignores the constraints of a root itself.
+ * The certificates through which clients trust an authority only for the cluster's hosts. A root signs a guard, which signs an intermediate
+ * certificate with name constraints for the authority's key. The keys of the root and the guard are never stored, so nobody can widen the constraints.
+ * Java ignores the constraints of a root itself.
  *
  * <p>Further hosts get another grant, whose root also signs the key of the previous root. So the newest root verifies everything, and an older one keeps
  * verifying the hosts of its time.
@@ -46,8 +47,11 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
         grants = List.copyOf(grants);
     }
 
-    /** @param root the issuer of the intermediate certificate, signed by itself or by the root of the next grant */
-    public record Grant(X509Certificate intermediate, X509Certificate root) {
+    /**
+     * @param guard the issuer of the intermediate certificate, whose constraint on subjects contradicts that of the intermediate
+     * @param root the issuer of the guard, signed by itself or by the root of the next grant
+     */
+    public record Grant(X509Certificate intermediate, X509Certificate guard, X509Certificate root) {
         private boolean endsLine() {
             return root.getSubjectX500Principal().equals(root.getIssuerX500Principal());
         }
@@ -83,6 +87,7 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
         for (Grant grant : grants) {
             if (chain.size() == 1 && grant.permits(hosts)) {
                 chain.add(grant.intermediate);
+                chain.add(grant.guard);
             }
             if (chain.size() > 1) {
                 if (grant.endsLine()) {
@@ -139,9 +144,14 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
         if (!line.isEmpty()) {
             Grant last = next.removeLast();
             var successor = builder(name, keys, subjectOf(last.root), last.root.getPublicKey(), random);
-            next.add(new Grant(last.intermediate, CertificateAuthority.sign(successor, keys.getPrivate())));
+            next.add(new Grant(last.intermediate, last.guard, CertificateAuthority.sign(successor, keys.getPrivate())));
         }
-        var intermediate = builder(name, keys, subjectOf(certificate), certificate.getPublicKey(), random);
+        // The guard has the authority's subject, because GnuTLS finds a trusted authority only by a chain's last names.
+        X500Name subject = subjectOf(certificate);
+        KeyPair guardKeys = CertificateAuthority.newKeys(random);
+        var guard = builder(name, keys, subject, guardKeys.getPublic(), random);
+        guard.addExtension(Extension.nameConstraints, false, PermittedNames.withSubject(constraints, subject));
+        var intermediate = builder(subject, guardKeys, subject, certificate.getPublicKey(), random);
         intermediate.replaceExtension(Extension.basicConstraints, true, new BasicConstraints(0));
         // Go enforces these too, but would refuse a critical extension that constrains the subject.
         intermediate.addExtension(Extension.nameConstraints, false, constraints);
@@ -152,7 +162,8 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
                 PermittedNames.union(Stream.concat(line.stream().map(Grant::constraints), Stream.of(constraints))
                         .toList()));
         next.add(new Grant(
-                CertificateAuthority.sign(intermediate, keys.getPrivate()),
+                CertificateAuthority.sign(intermediate, guardKeys.getPrivate()),
+                CertificateAuthority.sign(guard, keys.getPrivate()),
                 CertificateAuthority.sign(root, keys.getPrivate())));
         return new ConstrainedAuthority(certificate, next);
     }

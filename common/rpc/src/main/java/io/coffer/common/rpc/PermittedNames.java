@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralSubtree;
@@ -29,8 +30,8 @@ final class PermittedNames {
             subtree(GeneralName.rfc822Name, "invalid"));
 
     /**
-     * Permitting only this subject, and excluding it too, leaves only the empty one. OpenSSL and Java accept a wildcard in a common name, and do not check it
-     * against the permitted DNS names.
+     * Together with an issuer that permits {@linkplain #withSubject only another subject}, this leaves only the empty one. OpenSSL and Java accept a wildcard in
+     * a common name, and do not check it against the permitted DNS names. An excluded subject would make GnuTLS refuse every certificate.
      */
     private static final GeneralSubtree NO_SUBJECT = new GeneralSubtree(new GeneralName(new X500Name("CN=invalid")));
 
@@ -67,8 +68,19 @@ final class PermittedNames {
         }
         permitted.addAll(NOBODY);
         permitted.add(NO_SUBJECT);
-        excluded.add(NO_SUBJECT);
-        return new NameConstraints(permitted.toArray(GeneralSubtree[]::new), excluded.toArray(GeneralSubtree[]::new));
+        return new NameConstraints(
+                permitted.toArray(GeneralSubtree[]::new),
+                excluded.isEmpty() ? null : excluded.toArray(GeneralSubtree[]::new));
+    }
+
+    /** The same hosts with another subject. Without the hosts, the intersection would be empty, and Java would then drop all permitted names. */
+    static NameConstraints withSubject(NameConstraints constraints, X500Name subject) {
+        GeneralSubtree other = new GeneralSubtree(new GeneralName(subject));
+        return new NameConstraints(
+                Stream.of(constraints.getPermittedSubtrees())
+                        .map(subtree -> subtree.equals(NO_SUBJECT) ? other : subtree)
+                        .toArray(GeneralSubtree[]::new),
+                constraints.getExcludedSubtrees());
     }
 
     /** Constraints for a root, which permit all hosts that one of these permits, and the subjects of the authorities below it. */
@@ -85,7 +97,9 @@ final class PermittedNames {
     static boolean permit(NameConstraints constraints, List<String> hosts) {
         PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
         validator.intersectPermittedSubtree(constraints.getPermittedSubtrees());
-        List.of(constraints.getExcludedSubtrees()).forEach(validator::addExcludedSubtree);
+        Stream.ofNullable(constraints.getExcludedSubtrees())
+                .flatMap(Stream::of)
+                .forEach(validator::addExcludedSubtree);
         try {
             for (String host : hosts) {
                 validator.checkPermitted(name(host));

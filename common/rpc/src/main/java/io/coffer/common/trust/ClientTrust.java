@@ -142,9 +142,11 @@ public record ClientTrust(
                 new StringBuilder(switchWanted + "\t" + keyPosition + "\t" + keyMillis + "\t" + keepsCombined + "\n");
         for (ConstrainedAuthority authority : authorities) {
             text.append(text(authority.certificate()));
-            authority
-                    .grants()
-                    .forEach(grant -> text.append('\t' + text(grant.intermediate()) + '\t' + text(grant.root())));
+            for (ConstrainedAuthority.Grant grant : authority.grants()) {
+                for (X509Certificate one : List.of(grant.intermediate(), grant.guard(), grant.root())) {
+                    text.append('\t').append(text(one));
+                }
+            }
             text.append('\n');
         }
         return StandardCharsets.US_ASCII.encode(text.toString());
@@ -162,8 +164,9 @@ public record ClientTrust(
             List<ConstrainedAuthority> authorities = new ArrayList<>();
             for (String[] fields : lines.subList(1, lines.size())) {
                 List<ConstrainedAuthority.Grant> grants = new ArrayList<>();
-                for (int at = 1; at < fields.length; at += 2) {
-                    grants.add(new ConstrainedAuthority.Grant(certificate(fields[at]), certificate(fields[at + 1])));
+                for (int at = 1; at < fields.length; at += 3) {
+                    grants.add(new ConstrainedAuthority.Grant(
+                            certificate(fields[at]), certificate(fields[at + 1]), certificate(fields[at + 2])));
                 }
                 authorities.add(new ConstrainedAuthority(certificate(fields[0]), grants));
             }

@@ -1,6 +1,7 @@
 package io.coffer.common.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.security.KeyStore;
 import java.security.SecureRandom;
@@ -99,6 +100,17 @@ final class ConstrainedAuthorityTest {
         }
         assertThat(newest.grants()).hasSizeLessThan(ConstrainedAuthority.MANY_GRANTS);
         verify(first.roots(), chain(newest, List.of("a.example.com")).orElseThrow());
+    }
+
+    @Test
+    void javaRefusesAForeignNameWithAGenuineChain() throws Exception {
+        ConstrainedAuthority constrained = none.permitting(each("a.example.com"), random);
+        List<X509Certificate> forged = new ArrayList<>(
+                Pem.decode(chain(constrained, List.of("a.example.com")).orElseThrow())
+                        .certificates());
+        forged.set(0, CertificateAuthority.certificateOf(authority.issueShared(List.of("bank.com"), Instant.now())));
+        assertThatThrownBy(() -> verify(constrained.roots(), new Pem(List.of(), List.of(), forged).encode()))
+                .hasMessageContaining("name constraints");
     }
 
     @Test
