@@ -5,7 +5,6 @@ import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,7 +13,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +52,10 @@ public final class Turns implements Measured {
         final @Nullable Line above;
         final String name;
         final Map<String, Line> below = new HashMap<>();
+
+        /** The lines below with waiting calls, the next to be served first. */
+        final TreeSet<Line> ready = new TreeSet<>(NEXT);
+
         final TreeSet<Turn> queue = new TreeSet<>(ORDER);
         long served = ticks++;
         int running;
@@ -72,13 +74,18 @@ public final class Turns implements Measured {
         }
 
         void count(int moreRunning, int moreWaiting) {
+            if (above != null) {
+                above.ready.remove(this);
+            }
             running += moreRunning;
             waiting += moreWaiting;
             if (moreRunning > 0) {
                 served = ticks++;
             }
             if (above != null) {
-                if (running + waiting == 0) {
+                if (waiting > 0) {
+                    above.ready.add(this);
+                } else if (running == 0) {
                     above.below.remove(name);
                 }
                 above.count(moreRunning, moreWaiting);
@@ -227,22 +234,13 @@ public final class Turns implements Measured {
 
     /** Each arrival or departure lets at most one call begin. */
     private void serveNext() {
-        Line group =
-                all.running < limits.places() ? next(all.below.values(), one -> one.running < limits.share()) : null;
-        Line member = group == null ? null : next(group.below.values(), _ -> true);
-        if (member != null) {
+        if (all.running < limits.places() && !all.ready.isEmpty() && all.ready.getFirst().running < limits.share()) {
+            Line member = all.ready.getFirst().ready.getFirst();
             Turn turn = member.queue.removeFirst();
             member.count(1, -1);
             turn.state = State.RUNNING;
             turn.decided.countDown();
         }
-    }
-
-    private static @Nullable Line next(Collection<Line> lines, Predicate<Line> eligible) {
-        return lines.stream()
-                .filter(line -> line.waiting > 0 && eligible.test(line))
-                .min(NEXT)
-                .orElse(null);
     }
 
     private void refuse(Turn turn) {

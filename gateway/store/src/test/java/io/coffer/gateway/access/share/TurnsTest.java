@@ -3,6 +3,7 @@ package io.coffer.gateway.access.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.suite.ProcessorTime;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.net.InetAddress;
@@ -13,6 +14,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -111,5 +114,21 @@ final class TurnsTest {
         assertThat(Stream.of("running", "waiting", "refused")
                         .map(name -> turns.metrics().value("coffer.admission." + name)))
                 .containsExactly(running, waiting, refused);
+    }
+
+    @Test
+    void aTurnCostsAboutTheSameHoweverManyPartiesWait() throws Exception {
+        long ofOne = costOfQueue(_ -> ONE);
+        assertThat(costOfQueue(i -> new Party("tenant " + i, ""))).isLessThan(10 * ofOne);
+        assertThat(costOfQueue(i -> new Party("one", "account " + i))).isLessThan(10 * ofOne);
+    }
+
+    private static long costOfQueue(IntFunction<Party> ofCall) throws Exception {
+        List<Party> parties = IntStream.range(0, 4000).mapToObj(ofCall).toList();
+        return ProcessorTime.of(10, _ -> {
+            Turns turns = turns(1, 1, Integer.MAX_VALUE);
+            parties.stream().map(turns::join).toList().forEach(Turns.Turn::close);
+            assertCounts(turns, 0, 0, 0);
+        });
     }
 }
