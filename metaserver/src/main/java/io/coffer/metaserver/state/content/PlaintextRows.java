@@ -123,12 +123,18 @@ public final class PlaintextRows {
         tx.delete(WALKS, walk(walk.bucket(), walk.key()));
         Summary summary = summary(tx);
         boolean converts = summary != null && summary.finishedMillis() == 0;
-        if ((converts || ExposedRows.isRunning(tx)) && !hasWalks(tx)) {
+        if ((converts || ExposedRows.isRunning(tx)) && !hasWalksBeside(tx, walk)) {
             ExposedRows.setFinished(tx, stamp.dateMillis());
             if (converts) {
                 setFinished(tx, stamp.dateMillis());
             }
         }
+    }
+
+    /** Walks end in the order of their rows, so a search from the beginning would step over all the deleted ones each time. */
+    private static boolean hasWalksBeside(Reader reader, PlaintextWalk ended) {
+        return reader.first(WALKS, walk(ended.bucket(), ended.key()), Keys.successor(walks())) != null
+                || hasWalks(reader);
     }
 
     static boolean hasWalks(Reader reader) {
