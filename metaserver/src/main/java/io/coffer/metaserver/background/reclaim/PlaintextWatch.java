@@ -74,6 +74,9 @@ public final class PlaintextWatch implements Step {
     /** The extent up to which no disk has an orphan. */
     private @Nullable ExtentId listed;
 
+    /** Whether the last step has advanced within its stage. */
+    private boolean isAdvancing;
+
     private enum Result {
         CLEARED,
         ADVANCED,
@@ -99,6 +102,10 @@ public final class PlaintextWatch implements Step {
             return Progress.DONE;
         }
         ClusterMap map = calls.map();
+        // The progress takes a read for each bucket. Only the end of a stage depends on it, so further pages omit it.
+        if (isAdvancing && examine(map, begun) == Result.ADVANCED) {
+            return Progress.MORE;
+        }
         EncryptionProgress progress = EncryptionProgress.NOT_NEEDED;
         for (GroupId group : map.bucketGroups()) {
             progress = progress.plus(calls.ask(group, new PlaintextQuery.GetEncryptionProgress()));
@@ -113,6 +120,16 @@ public final class PlaintextWatch implements Step {
             return store(before, restarted(traces, progress));
         }
         follow(traces);
+        return switch (examine(map, traces)) {
+            case CLEARED -> store(before, advanced(traces));
+            case ADVANCED -> Progress.MORE;
+            case WAITING -> Progress.DONE;
+        };
+    }
+
+    private Result examine(ClusterMap map, PlaintextTraces traces)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        isAdvancing = false;
         Result result = switch (traces.stage()) {
             case REFERENCES -> references(map, traces);
             case DELETIONS -> deletions(map);
@@ -120,11 +137,8 @@ public final class PlaintextWatch implements Step {
             case METADATA -> arePurged(map, traces) ? Result.CLEARED : Result.WAITING;
             case OBJECTS, GONE -> Result.WAITING;
         };
-        return switch (result) {
-            case CLEARED -> store(before, advanced(traces));
-            case ADVANCED -> Progress.MORE;
-            case WAITING -> Progress.DONE;
-        };
+        isAdvancing = result == Result.ADVANCED;
+        return result;
     }
 
     private PlaintextTraces restarted(PlaintextTraces traces, EncryptionProgress progress)

@@ -23,6 +23,8 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.PlaintextTraces;
 import io.coffer.common.metadata.reclaim.PlaintextTraces.Stage;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.background.MemoryCluster;
@@ -210,5 +212,22 @@ final class PlaintextWatchTest {
         assertThat(watch.run()).isEqualTo(Step.Progress.DONE);
         assertThat(metadata.calls()).isEmpty();
         assertThat(metadata.document(ValueNames.PLAINTEXT_TRACES)).isEmpty();
+    }
+
+    @Test
+    void thePagesOfASearchDoNotReadAllBucketsAgain() throws Exception {
+        found(KnownVersions.RELEASE_0_5);
+        upgrade();
+        assertThat(watch.run()).isEqualTo(Step.Progress.MORE);
+        metadata.forgetCalls();
+
+        for (int page = 0; page < 5; page++) {
+            assertThat(watch.run()).isEqualTo(Step.Progress.MORE);
+        }
+        assertThat(metadata.calls(ReclaimQuery.FindTrace.class)).hasSize(5);
+        assertThat(metadata.calls(PlaintextQuery.GetEncryptionProgress.class)).hasSize(1);
+
+        putPlaintext();
+        assertThat(stage()).as("a write during the search").isEqualTo(Stage.OBJECTS);
     }
 }
