@@ -13,13 +13,16 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Keeps a {@link DriveUse} for every disk and system disk, because a dead drive cannot be asked what it has held. Thread-safe. */
@@ -45,9 +48,15 @@ public final class DriveHistory {
         this.reports = reports;
     }
 
-    /** The disks and system disks of a node on the map, including the former ones and those that have no record yet. */
-    List<DriveUse> of(ClusterMap map, Node node) throws RequestException {
-        return following(map, node, valueOf(node.id()).read().drives());
+    /** The disks and system disks of each node on the map, including the former ones and those that have no record yet. */
+    Map<Node, List<DriveUse>> byNode(ClusterMap map) throws RequestException {
+        Map<NodeId, List<Disk>> disks = disksByNode(map);
+        Map<Node, List<DriveUse>> uses = new LinkedHashMap<>();
+        for (Node node : map.nodes().values()) {
+            List<DriveUse> stored = valueOf(node.id()).read().drives();
+            uses.put(node, following(map, node, disks, stored));
+        }
+        return uses;
     }
 
     /** The same for all nodes that there have been. A disk that another node has adopted appears once for each. */
@@ -56,20 +65,23 @@ public final class DriveHistory {
         for (NodeId removed : map.removed().keySet()) {
             all.addAll(valueOf(removed).read().drives());
         }
-        for (Node node : map.nodes().values()) {
-            all.addAll(of(map, node));
-        }
+        byNode(map).values().forEach(all::addAll);
         return all;
     }
 
-    private static List<DriveUse> following(ClusterMap map, Node node, List<DriveUse> stored) {
+    private static Map<NodeId, List<Disk>> disksByNode(ClusterMap map) {
+        return map.disks().values().stream().collect(Collectors.groupingBy(Disk::node));
+    }
+
+    private static List<DriveUse> following(
+            ClusterMap map, Node node, Map<NodeId, List<Disk>> disks, List<DriveUse> stored) {
         Map<String, DriveUse> uses = new LinkedHashMap<>();
         stored.forEach(use -> uses.put(use.disk(), use));
         if (!node.name().isEmpty()) {
             uses.putIfAbsent("", DriveUse.unreported(node, "", ""));
         }
-        map.disks().values().stream()
-                .filter(disk -> disk.node().equals(node.id()) && !disk.isPlaceholder())
+        disks.getOrDefault(node.id(), List.of()).stream()
+                .filter(disk -> !disk.isPlaceholder())
                 .sorted(Comparator.comparing(disk -> disk.id().value()))
                 .forEach(disk -> {
                     String id = disk.id().toString();
@@ -91,12 +103,21 @@ public final class DriveHistory {
     boolean record(ClusterMap map, Plaintext plaintext, Map<DiskId, String> known, long nowMillis)
             throws RequestException {
         Map<Node, DriveReport> answers = ask(map);
+        Map<NodeId, List<Disk>> disks = disksByNode(map);
+        Function<Node, String> machine = node ->
+                Optional.ofNullable(answers.get(node)).map(DriveReport::machine).orElse("");
+        Map<String, List<Node>> located = map.nodes().values().stream().collect(Collectors.groupingBy(Node::location));
+        Map<String, List<Node>> onMachine = answers.keySet().stream()
+                .filter(node -> !machine.apply(node).isEmpty())
+                .collect(Collectors.groupingBy(machine));
         for (Node node : map.nodes().values()) {
+            Set<Node> near = new HashSet<>(located.getOrDefault(node.location(), List.of()));
+            near.addAll(onMachine.getOrDefault(machine.apply(node), List.of()));
             valueOf(node.id())
-                    .update(stored -> new Stored(following(map, node, stored.drives()).stream()
+                    .update(stored -> new Stored(following(map, node, disks, stored.drives()).stream()
                             .map(use -> !isPresent(map, node, use)
                                     ? use
-                                    : updated(map, node, use, answers, known, nowMillis))
+                                    : updated(near, node, use, answers, known, nowMillis))
                             .map(use -> isPresent(map, node, use) && plaintext.spreads() ? use.withPlaintext() : use)
                             .toList()));
         }
@@ -128,7 +149,7 @@ public final class DriveHistory {
     }
 
     private static DriveUse updated(
-            ClusterMap map,
+            Set<Node> near,
             Node node,
             DriveUse use,
             Map<Node, DriveReport> answers,
@@ -143,7 +164,7 @@ public final class DriveHistory {
                         : use.reported(
                                 directory.serials(),
                                 directory.createdMillis(),
-                                keysBeside(map, node, directory, answers));
+                                keysBeside(near, node, directory, answers));
             }
         }
         return withSerial(use, known);
@@ -161,13 +182,17 @@ public final class DriveHistory {
         return node.role() == Node.Role.DATASERVER ? DriveUse.HeldKeys.NODE : DriveUse.HeldKeys.CLUSTER;
     }
 
-    /** A disk has no keys only if its drives are known, and so are those of every node that may run beside it. */
+    /**
+     * A disk has no keys only if its drives are known, and so are those of every node that may run beside it.
+     *
+     * @param near the nodes with the owner's location or machine
+     */
     private static DriveUse.HeldKeys keysBeside(
-            ClusterMap map, Node owner, DriveReport.Directory disk, Map<Node, DriveReport> answers) {
+            Set<Node> near, Node owner, DriveReport.Directory disk, Map<Node, DriveReport> answers) {
         String machine = Objects.requireNonNull(answers.get(owner)).machine();
         DriveUse.HeldKeys found = DriveUse.HeldKeys.UNKNOWN;
         boolean isComplete = !disk.drives().isEmpty();
-        for (Node node : map.nodes().values()) {
+        for (Node node : near) {
             DriveReport report = answers.get(node);
             boolean onSameHost = node.location().equals(owner.location());
             if (report == null) {

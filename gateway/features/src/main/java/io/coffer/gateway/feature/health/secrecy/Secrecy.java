@@ -155,9 +155,10 @@ public final class Secrecy {
         List<String> plaintextDrives = new ArrayList<>();
         List<String> keyDrives = new ArrayList<>();
         boolean isSingle = false;
-        for (Node node : map.nodes().values()) {
+        for (Map.Entry<Node, List<DriveUse>> uses : history.byNode(map).entrySet()) {
+            Node node = uses.getKey();
             isSingle |= node.name().isEmpty();
-            for (DriveUse use : history.of(map, node)) {
+            for (DriveUse use : uses.getValue()) {
                 boolean isData = !use.disk().isEmpty();
                 if (!DriveHistory.isPresent(map, node, use) || (!isData && node.role() != Node.Role.METASERVER)) {
                     continue;
