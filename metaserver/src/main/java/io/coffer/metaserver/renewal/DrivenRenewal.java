@@ -3,6 +3,7 @@ package io.coffer.metaserver.renewal;
 import static com.google.common.base.Verify.verify;
 
 import com.google.protobuf.ByteString;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalDesk.Prepared;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -44,9 +47,10 @@ public record DrivenRenewal(Prepared prepared, CertificateAuthority authority, C
         int advance = steps.indexOf(next.step()) - steps.indexOf(now.step());
         verify(next.id().equals(now.id()), "the new secrets belong to another renewal");
         verify(advance == 0 || advance == 1, "a renewal cannot go from %s to %s", now.step(), next.step());
+        Map<NodeId, String> fingerprints = new HashMap<>();
+        now.members().forEach(member -> fingerprints.putIfAbsent(member.node(), member.fingerprint()));
         for (Renewal.Member member : next.members()) {
-            String known =
-                    now.member(member.node()).map(Renewal.Member::fingerprint).orElse("");
+            String known = fingerprints.getOrDefault(member.node(), "");
             verify(
                     known.isEmpty() || known.equals(member.fingerprint()),
                     "node %s would get a second key",

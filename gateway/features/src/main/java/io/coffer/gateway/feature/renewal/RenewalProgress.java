@@ -7,12 +7,40 @@ import io.coffer.common.renewal.Renewal;
 import io.coffer.common.renewal.RenewalStep;
 import io.coffer.common.rpc.ClusterTls;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A renewal in the terms of an operator, who knows hosts rather than nodes. */
-public record RenewalProgress(Renewal renewal, ClusterMap map) {
+public final class RenewalProgress {
     /** A step that takes longer counts as stuck. The wait for slow uploads is allowed in addition. */
     public static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final Renewal renewal;
+    private final ClusterMap map;
+    private final Map<String, List<Renewal.Member>> byLocation = new HashMap<>();
+
+    public RenewalProgress(Renewal renewal, ClusterMap map) {
+        this.renewal = renewal;
+        this.map = map;
+        for (Renewal.Member member : renewal.members()) {
+            Node node = map.nodes().get(member.node());
+            if (node != null) {
+                byLocation
+                        .computeIfAbsent(Host.locationOf(node), _ -> new ArrayList<>())
+                        .add(member);
+            }
+        }
+    }
+
+    public Renewal renewal() {
+        return renewal;
+    }
+
+    public ClusterMap map() {
+        return map;
+    }
 
     /** The number of the present step; 0 while the renewal is only prepared. */
     public int stepNumber() {
@@ -52,10 +80,7 @@ public record RenewalProgress(Renewal renewal, ClusterMap map) {
     }
 
     public List<Renewal.Member> membersOn(Host host) {
-        return renewal.members().stream()
-                .filter(member ->
-                        host.nodes().stream().anyMatch(node -> node.id().equals(member.node())))
-                .toList();
+        return List.copyOf(byLocation.getOrDefault(host.location(), List.of()));
     }
 
     public static boolean isUp(Host host) {
