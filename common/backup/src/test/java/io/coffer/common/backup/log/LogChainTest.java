@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.suite.ProcessorTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -200,5 +203,29 @@ final class LogChainTest {
 
         assertThatThrownBy(() -> cut(writer, at(3, 3), at(4, 4)))
                 .hasMessage("an earlier write to this segment has failed");
+    }
+
+    @Test
+    void aStopCostsAboutTheSameInALargeCluster() throws Exception {
+        long large = costOfStops(1000, 1);
+        assertThat(large).isLessThan(10 * costOfStops(10, 100));
+    }
+
+    /** Each metaserver leads one group. */
+    private static long costOfStops(int servers, int searches) throws Exception {
+        List<GroupId> groups =
+                IntStream.range(0, servers).mapToObj(GroupId::new).toList();
+        Map<GroupId, Long> positions = groups.stream().collect(Collectors.toMap(group -> group, _ -> 2L));
+        LogCut cut = new LogCut(1, 9, LogPositions.of(positions));
+        return ProcessorTime.of(5, _ -> {
+            for (int search = 0; search < searches; search++) {
+                Stops stops = new Stops(cut);
+                for (GroupId group : groups) {
+                    assertThat(stops.unionIfComplete()).isEmpty();
+                    stops.note(LogEnd.ofStop(new LogCut(2, 9, LogPositions.of(Map.of(group, 3L))), Set.of(group)));
+                }
+                assertThat(stops.unionIfComplete()).isPresent();
+            }
+        });
     }
 }
