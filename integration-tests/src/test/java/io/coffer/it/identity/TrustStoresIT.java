@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.ConstrainedAuthority;
+import io.coffer.common.rpc.ConstrainedAuthority.Grant;
 import io.coffer.common.suite.Suite;
 import io.coffer.gateway.core.tls.TlsIdentity;
 import java.math.BigInteger;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -85,6 +87,48 @@ final class TrustStoresIT {
             }
             """;
 
+    /** Takes the packages' directory, the roots, and sockets with their hosts. A tunnel leads to the socket, because the client cannot be told an address. */
+    private static final String RUSTLS_CLIENT = """
+            import select, socket, socketserver, sys, threading
+            sys.path.insert(0, sys.argv[1])
+            from obstore.exceptions import BaseError
+            from obstore.store import HTTPStore
+
+            class Tunnel(socketserver.StreamRequestHandler):
+                def handle(self):
+                    while self.rfile.readline().strip():
+                        pass
+                    with socket.create_connection(address.split(":")) as site:
+                        self.wfile.write(b"HTTP/1.1 200 OK\\r\\n\\r\\n")
+                        other = {site: self.request, self.request: site}
+                        while data := (ready := select.select(other, [], [])[0][0]).recv(65536):
+                            other[ready].sendall(data)
+
+            tunnel = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Tunnel)
+            tunnel.daemon_threads = True
+            threading.Thread(target=tunnel.serve_forever, daemon=True).start()
+            options = {"root_certificate": open(sys.argv[2], "rb").read(), "proxy_url": "http://%s:%d" % tunnel.server_address}
+            for address, host in zip(sys.argv[3::2], sys.argv[4::2]):
+                try:
+                    HTTPStore(f"https://{host}", client_options=options, retry_config={"max_retries": 0}).get("object")
+                except BaseError as e:
+                    print(host, e)
+            """;
+
+    private static final String NODE_CLIENT = """
+            const [roots, ...sites] = process.argv.slice(1);
+            const ca = require("node:fs").readFileSync(roots);
+            for (let at = 0; at < sites.length; at += 2) {
+                const [host, port] = sites[at].split(":");
+                const servername = sites[at + 1] === host ? "" : sites[at + 1];
+                require("node:https").get({host, port, servername, ca, agent: false}, answer => answer.resume()).on("error", () => {});
+            }
+            """;
+
+    private static final String OBSTORE =
+            System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache")
+                    + "/coffer/obstore";
+
     private final SecureRandom random = new SecureRandom();
     private final CertificateAuthority authority = newAuthority();
     private final List<Site> sites = new ArrayList<>();
@@ -98,6 +142,8 @@ final class TrustStoresIT {
         GNUTLS("gnutls-cli"),
         GO("go"),
         JAVA(""),
+        NODE("node"),
+        RUSTLS("python3"),
         CHROMIUM("chromium certutil");
 
         private final String programs;
@@ -132,11 +178,16 @@ final class TrustStoresIT {
         assumeTrue(
                 run("sh", "-c", "for p in " + client.programs + "; do command -v $p || exit 1; done") == 0,
                 "it is not installed");
+        assumeTrue(client != Client.RUSTLS || Files.exists(Path.of(OBSTORE)), "'.ci/run counterparts' fetches obstore");
         List<List<String>> first = List.of(List.of("a.store.example"), List.of(LOOPBACK));
         List<List<String>> later = List.of(List.of("s3.other.example", "*.s3.other.example"), List.of("cloud"));
         ConstrainedAuthority older =
                 new ConstrainedAuthority(authority.certificate(), List.of()).permitting(first, random);
-        ConstrainedAuthority newest = older.permitting(later, random).permitting(List.of(List.of("store-1")), random);
+        // Five grants make the longest chain.
+        ConstrainedAuthority newest = older.permitting(later, random)
+                .permitting(List.of(List.of("store-1")), random)
+                .permitting(List.of(List.of("192.0.2.1")), random)
+                .permitting(List.of(List.of("a.last.example")), random);
         CertificateAuthority next = newAuthority();
         ConstrainedAuthority successor =
                 new ConstrainedAuthority(next.certificate(), List.of()).permitting(first, random);
@@ -148,41 +199,58 @@ final class TrustStoresIT {
         serve("bucket", "photos.s3.other.example", issued(authority, newest, "s3.other.example", "*.s3.other.example"));
         serve("one label", "cloud", issued(authority, newest, "cloud"));
         serve("numbered", "store-2", issued(authority, newest, "store-2"));
+        serve("last host", "a.last.example", issued(authority, newest, "a.last.example"));
         Set<String> ofCluster = labels();
         serve("after the switch", "a.store.example", issued(next, successor, "a.store.example"));
         Set<String> ofBoth = labels();
 
-        String chain = chainOf(issued(authority, newest, "a.store.example"));
-        serve("foreign name", BANK, forged("", chain, BANK));
-        serve("foreign wildcard", BANK, forged("", chain, "*.bank.example"));
-        serve("foreign beside own", BANK, forged("", chain, "a.store.example", BANK));
-        serve("common name", BANK, forged("CN=" + BANK, chain));
-        serve("wildcard as common name", BANK, forged("CN=*.bank.example", chain));
-        serve("common name after the permitted one", BANK, forged("CN=invalid,CN=*.bank.example", chain));
-        String afterAuthority = authority.certificate().getSubjectX500Principal() + ",CN=*.bank.example";
-        serve("common name after the authority's", BANK, forged(afterAuthority, chain));
-        serve("common name beside own address", BANK, forged("CN=*.bank.example", chain, LOOPBACK));
-        serve("foreign address", FOREIGN_ADDRESS, forged("", chain, FOREIGN_ADDRESS));
         serve("without a chain", BANK, forged("", "", BANK));
-        String ofLabel = chainOf(issued(authority, newest, "cloud"));
-        serve("below one label", "bank.cloud", forged("", ofLabel, "bank.cloud"));
-        serve("address under names", FOREIGN_ADDRESS, forged("", ofLabel, FOREIGN_ADDRESS));
+        serveForgeries("", newest, grant -> List.of(grant.intermediate(), grant.guard()));
+        serveForgeries(" by the bypass", newest, grant -> List.of(grant.bypass(), grant.barrier()));
+        serve("whole chain", BANK, forged("CN=*.bank.example", chainOf(issued(authority, newest, LOOPBACK))));
 
         assertThat(accepted(client, newest.roots())).containsExactlyInAnyOrderElementsOf(ofCluster);
         assertThat(accepted(
                         client,
                         List.of(newest.roots().getFirst(), successor.roots().getFirst())))
                 .containsExactlyInAnyOrderElementsOf(ofBoth);
-        if (client == Client.GNUTLS) {
-            // It looks for a trusted certificate only at a chain's end, so an old file does not serve a longer chain.
-            assertThat(accepted(client, List.of(authority.certificate()))).contains("numbered", "without a chain");
-            return;
-        }
         assertThat(accepted(client, older.roots())).containsExactlyInAnyOrderElementsOf(ofOlder);
         // The file of release 0.5.0 still verifies the cluster, and shows that the forgeries work without constraints.
         assertThat(accepted(client, List.of(authority.certificate())))
                 .containsAll(ofCluster)
-                .contains("foreign name", "foreign wildcard", "foreign address");
+                .containsAll(
+                        // GnuTLS finds a trusted authority only by a chain's last names.
+                        client == Client.GNUTLS
+                                ? List.of("without a chain", "whole chain")
+                                : List.of("foreign name", "foreign wildcard", "foreign address"));
+    }
+
+    /** @param path the certificates that the forger sends below the roots */
+    private void serveForgeries(String way, ConstrainedAuthority of, Function<Grant, List<X509Certificate>> path)
+            throws Exception {
+        String chain = chainFrom(of.grants(), path);
+        serve("foreign name" + way, BANK, forged("", chain, BANK));
+        serve("foreign wildcard" + way, BANK, forged("", chain, "*.bank.example"));
+        serve("foreign beside own" + way, BANK, forged("", chain, "a.store.example", BANK));
+        serve("common name" + way, BANK, forged("CN=" + BANK, chain));
+        serve("common name of one label" + way, "bank", forged("CN=bank", chain));
+        serve("wildcard as common name" + way, BANK, forged("CN=*.bank.example", chain));
+        serve("common name after the permitted one" + way, BANK, forged("CN=invalid,CN=*.bank.example", chain));
+        String afterAuthority = authority.certificate().getSubjectX500Principal() + ",CN=*.bank.example";
+        serve("common name after the authority's" + way, BANK, forged(afterAuthority, chain));
+        serve("common name beside own address" + way, BANK, forged("CN=*.bank.example", chain, LOOPBACK));
+        serve("foreign address" + way, FOREIGN_ADDRESS, forged("", chain, FOREIGN_ADDRESS));
+        String ofLabel = chainFrom(of.grants().subList(1, of.grants().size()), path);
+        serve("below one label" + way, "bank.cloud", forged("", ofLabel, "bank.cloud"));
+        serve("address under names" + way, FOREIGN_ADDRESS, forged("", ofLabel, FOREIGN_ADDRESS));
+        String shortest = chainFrom(List.of(of.grants().getLast()), path);
+        serve("common name right below the root" + way, BANK, forged("CN=*.bank.example", shortest));
+    }
+
+    private static String chainFrom(List<Grant> line, Function<Grant, List<X509Certificate>> path) {
+        return ConstrainedAuthority.pem(path.apply(line.getFirst()))
+                + ConstrainedAuthority.pem(
+                        line.stream().limit(line.size() - 1L).map(Grant::root).toList());
     }
 
     private Set<String> labels() {
@@ -191,9 +259,11 @@ final class TrustStoresIT {
 
     private static String issued(CertificateAuthority by, ConstrainedAuthority roots, String... hosts)
             throws Exception {
-        return new String(
-                roots.withChain(by.issueShared(List.of(hosts), Instant.now())).orElseThrow(),
-                StandardCharsets.US_ASCII);
+        byte[] pem =
+                roots.withChain(by.issueShared(List.of(hosts), Instant.now())).orElseThrow();
+        // The gateway's own TLS library must take the chain too.
+        new TlsIdentity(pem, pem).requireUsable();
+        return new String(pem, StandardCharsets.US_ASCII);
     }
 
     /** The certificates after the server's own. */
@@ -256,6 +326,8 @@ final class TrustStoresIT {
             case GNUTLS -> visitWithGnuTls(file);
             case GO -> visitWithGo(file);
             case JAVA -> visitWithJava(roots);
+            case NODE -> visitAll("node", "-e", NODE_CLIENT, file);
+            case RUSTLS -> visitAll("python3", "-c", RUSTLS_CLIENT, OBSTORE, file);
             case CHROMIUM -> visitWithChromium(roots);
         }
         return Set.copyOf(reached);
@@ -292,7 +364,12 @@ final class TrustStoresIT {
             assertThat(run("go", "build", "-o", program.toString(), source.toString()))
                     .isZero();
         }
-        List<String> command = new ArrayList<>(List.of(program.toString(), roots));
+        visitAll(program.toString(), roots);
+    }
+
+    /** Runs a program whose last arguments are the socket and the host of each site. */
+    private void visitAll(String... program) throws Exception {
+        List<String> command = new ArrayList<>(List.of(program));
         sites.forEach(site -> command.addAll(List.of(site.socket(), site.host)));
         assertThat(run(command.toArray(String[]::new))).isZero();
     }

@@ -20,13 +20,17 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.NameConstraints;
+import org.bouncycastle.asn1.x509.PolicyConstraints;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 
 /**
  * The certificates through which clients trust an authority only for the cluster's hosts. A root signs a guard, which signs an intermediate
- * certificate with name constraints for the authority's key. The keys of the root and the guard are never stored, so nobody can widen the constraints.
+ * certificate with name constraints for the authority's key. Only the authority's key is ever stored, so nobody can widen the constraints.
  * Java ignores the constraints of a root itself.
+ *
+ * <p>rustls refuses every constraint on subjects, and needs none, because it never reads a common name. So the root also signs a barrier, which signs a
+ * bypass: a second intermediate that constrains only the hosts. The barrier is invalid for OpenSSL and Java, which would accept a wildcard in a common name.
  *
  * <p>Further hosts get another grant, whose root also signs the key of the previous root. So the newest root verifies everything, and an older one keeps
  * verifying the hosts of its time.
@@ -35,11 +39,17 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
  * @param grants the oldest first
  */
 public record ConstrainedAuthority(X509Certificate certificate, List<Grant> grants) {
-    /** The most roots in one line of successors. Java refuses a chain of more than ten certificates, so the next root begins another line. */
+    /**
+     * The most roots in one line of successors; the next root begins another line. Java searches paths of at most five intermediates with distinct subjects,
+     * and rustls of six in all.
+     */
     static final int MAX_LINE = 5;
 
     /** From this number of grants on, the lines that no host uses are dropped. */
     static final int MANY_GRANTS = 50;
+
+    /** The mail address stops OpenSSL, because the root does not permit it. rustls does not look into subjects. */
+    private static final X500Name BARRIER = new X500Name("CN=coffer barrier,E=nobody@barrier.example");
 
     private static final int SERIAL_BITS = 127;
 
@@ -49,9 +59,16 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
 
     /**
      * @param guard the issuer of the intermediate certificate, whose constraint on subjects contradicts that of the intermediate
-     * @param root the issuer of the guard, signed by itself or by the root of the next grant
+     * @param bypass the intermediate certificate for rustls
+     * @param barrier the issuer of the bypass
+     * @param root the issuer of the guard and the barrier, signed by itself or by the root of the next grant
      */
-    public record Grant(X509Certificate intermediate, X509Certificate guard, X509Certificate root) {
+    public record Grant(
+            X509Certificate intermediate,
+            X509Certificate guard,
+            X509Certificate bypass,
+            X509Certificate barrier,
+            X509Certificate root) {
         private boolean endsLine() {
             return root.getSubjectX500Principal().equals(root.getIssuerX500Principal());
         }
@@ -83,20 +100,18 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
             return Optional.empty();
         }
         List<String> hosts = CertificateAuthority.hostsOf(issued);
-        List<X509Certificate> chain = new ArrayList<>(own.certificates());
-        for (Grant grant : grants) {
-            if (chain.size() == 1 && grant.permits(hosts)) {
-                chain.add(grant.intermediate);
-                chain.add(grant.guard);
-            }
-            if (chain.size() > 1) {
-                if (grant.endsLine()) {
-                    return Optional.of(new Pem(own.keys(), List.of(), chain).encode());
-                }
-                chain.add(grant.root);
-            }
+        List<Grant> rest =
+                grants.stream().dropWhile(grant -> !grant.permits(hosts)).toList();
+        if (rest.isEmpty()) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        Grant first = rest.getFirst();
+        List<X509Certificate> chain = new ArrayList<>(own.certificates());
+        chain.addAll(List.of(first.intermediate, first.guard));
+        rest.stream().takeWhile(grant -> !grant.endsLine()).forEach(grant -> chain.add(grant.root));
+        // OpenSSL and GnuTLS try only the first issuer that fits. GnuTLS finds a trusted authority by the last names.
+        chain.addAll(List.of(first.barrier, first.bypass));
+        return Optional.of(new Pem(own.keys(), List.of(), chain).encode());
     }
 
     /**
@@ -144,17 +159,18 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
         if (!line.isEmpty()) {
             Grant last = next.removeLast();
             var successor = builder(name, keys, subjectOf(last.root), last.root.getPublicKey(), random);
-            next.add(new Grant(last.intermediate, last.guard, CertificateAuthority.sign(successor, keys.getPrivate())));
+            X509Certificate signed = CertificateAuthority.sign(successor, keys.getPrivate());
+            next.add(new Grant(last.intermediate, last.guard, last.bypass, last.barrier, signed));
         }
-        // The guard has the authority's subject, because GnuTLS finds a trusted authority only by a chain's last names.
+        // The guard has the authority's subject, because it permits only that one below it.
         X500Name subject = subjectOf(certificate);
         KeyPair guardKeys = CertificateAuthority.newKeys(random);
         var guard = builder(name, keys, subject, guardKeys.getPublic(), random);
         guard.addExtension(Extension.nameConstraints, false, PermittedNames.withSubject(constraints, subject));
-        var intermediate = builder(subject, guardKeys, subject, certificate.getPublicKey(), random);
-        intermediate.replaceExtension(Extension.basicConstraints, true, new BasicConstraints(0));
-        // Go enforces these too, but would refuse a critical extension that constrains the subject.
-        intermediate.addExtension(Extension.nameConstraints, false, constraints);
+        KeyPair barrierKeys = CertificateAuthority.newKeys(random);
+        var barrier = builder(name, keys, BARRIER, barrierKeys.getPublic(), random);
+        // This stops Java, because no certificate has a policy. rustls would refuse it if it were critical.
+        barrier.addExtension(Extension.policyConstraints, false, new PolicyConstraints(BigInteger.ZERO, null));
         var root = builder(name, keys, name, keys.getPublic(), random);
         root.addExtension(
                 Extension.nameConstraints,
@@ -162,10 +178,22 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
                 PermittedNames.union(Stream.concat(line.stream().map(Grant::constraints), Stream.of(constraints))
                         .toList()));
         next.add(new Grant(
-                CertificateAuthority.sign(intermediate, guardKeys.getPrivate()),
+                intermediate(subject, guardKeys, constraints, random),
                 CertificateAuthority.sign(guard, keys.getPrivate()),
+                intermediate(BARRIER, barrierKeys, PermittedNames.withAnySubject(constraints), random),
+                CertificateAuthority.sign(barrier, keys.getPrivate()),
                 CertificateAuthority.sign(root, keys.getPrivate())));
         return new ConstrainedAuthority(certificate, next);
+    }
+
+    private X509Certificate intermediate(
+            X500Name issuer, KeyPair issuerKeys, NameConstraints constraints, SecureRandom random)
+            throws GeneralSecurityException, IOException {
+        var builder = builder(issuer, issuerKeys, subjectOf(certificate), certificate.getPublicKey(), random);
+        builder.replaceExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+        // Go enforces these too, but would refuse a critical extension that constrains the subject.
+        builder.addExtension(Extension.nameConstraints, false, constraints);
+        return CertificateAuthority.sign(builder, issuerKeys.getPrivate());
     }
 
     private JcaX509v3CertificateBuilder builder(

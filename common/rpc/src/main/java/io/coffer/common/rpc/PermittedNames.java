@@ -83,6 +83,12 @@ final class PermittedNames {
                 constraints.getExcludedSubtrees());
     }
 
+    /** The same hosts with any subject. */
+    static NameConstraints withAnySubject(NameConstraints constraints) {
+        return new NameConstraints(
+                union(List.of(constraints)).getPermittedSubtrees(), constraints.getExcludedSubtrees());
+    }
+
     /** Constraints for a root, which permit all hosts that one of these permits, and the subjects of the authorities below it. */
     static NameConstraints union(List<NameConstraints> all) {
         return new NameConstraints(

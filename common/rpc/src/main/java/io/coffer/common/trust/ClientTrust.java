@@ -143,7 +143,8 @@ public record ClientTrust(
         for (ConstrainedAuthority authority : authorities) {
             text.append(text(authority.certificate()));
             for (ConstrainedAuthority.Grant grant : authority.grants()) {
-                for (X509Certificate one : List.of(grant.intermediate(), grant.guard(), grant.root())) {
+                for (X509Certificate one :
+                        List.of(grant.intermediate(), grant.guard(), grant.bypass(), grant.barrier(), grant.root())) {
                     text.append('\t').append(text(one));
                 }
             }
@@ -164,9 +165,13 @@ public record ClientTrust(
             List<ConstrainedAuthority> authorities = new ArrayList<>();
             for (String[] fields : lines.subList(1, lines.size())) {
                 List<ConstrainedAuthority.Grant> grants = new ArrayList<>();
-                for (int at = 1; at < fields.length; at += 3) {
+                for (int at = 1; at < fields.length; at += 5) {
                     grants.add(new ConstrainedAuthority.Grant(
-                            certificate(fields[at]), certificate(fields[at + 1]), certificate(fields[at + 2])));
+                            certificate(fields[at]),
+                            certificate(fields[at + 1]),
+                            certificate(fields[at + 2]),
+                            certificate(fields[at + 3]),
+                            certificate(fields[at + 4])));
                 }
                 authorities.add(new ConstrainedAuthority(certificate(fields[0]), grants));
             }

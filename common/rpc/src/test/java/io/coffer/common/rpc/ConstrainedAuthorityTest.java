@@ -105,12 +105,25 @@ final class ConstrainedAuthorityTest {
     @Test
     void javaRefusesAForeignNameWithAGenuineChain() throws Exception {
         ConstrainedAuthority constrained = none.permitting(each("a.example.com"), random);
-        List<X509Certificate> forged = new ArrayList<>(
-                Pem.decode(chain(constrained, List.of("a.example.com")).orElseThrow())
-                        .certificates());
-        forged.set(0, CertificateAuthority.certificateOf(authority.issueShared(List.of("bank.com"), Instant.now())));
+        ConstrainedAuthority.Grant grant = constrained.grants().getFirst();
+        List<X509Certificate> forged = List.of(
+                CertificateAuthority.certificateOf(authority.issueShared(List.of("bank.com"), Instant.now())),
+                grant.intermediate(),
+                grant.guard());
         assertThatThrownBy(() -> verify(constrained.roots(), new Pem(List.of(), List.of(), forged).encode()))
                 .hasMessageContaining("name constraints");
+    }
+
+    @Test
+    void javaRefusesEvenAGenuineCertificateThroughTheBypass() throws Exception {
+        ConstrainedAuthority constrained = none.permitting(each("a.example.com"), random);
+        ConstrainedAuthority.Grant grant = constrained.grants().getFirst();
+        List<X509Certificate> path = List.of(
+                CertificateAuthority.certificateOf(authority.issueShared(List.of("a.example.com"), Instant.now())),
+                grant.bypass(),
+                grant.barrier());
+        assertThatThrownBy(() -> verify(constrained.roots(), new Pem(List.of(), List.of(), path).encode()))
+                .hasMessageContaining("policy");
     }
 
     @Test

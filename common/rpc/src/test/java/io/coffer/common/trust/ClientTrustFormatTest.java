@@ -28,11 +28,13 @@ final class ClientTrustFormatTest {
         ConstrainedAuthority.Grant grant = granted.grants().getFirst();
         ClientTrust trust = new ClientTrust(
                 List.of(granted, new ConstrainedAuthority(next, List.of())), false, true, 2, 1_700_000_000_000L);
-        String text = "true\t2\t1700000000000\tfalse\n%s\t%s\t%s\t%s\n%s\n"
+        String text = "true\t2\t1700000000000\tfalse\n%s\t%s\t%s\t%s\t%s\t%s\n%s\n"
                 .formatted(
                         base64(former),
                         base64(grant.intermediate()),
                         base64(grant.guard()),
+                        base64(grant.bypass()),
+                        base64(grant.barrier()),
                         base64(grant.root()),
                         base64(next));
 

@@ -2,6 +2,7 @@ package io.coffer.gateway.core.tls;
 
 import io.coffer.common.io.GivenFile;
 import io.coffer.common.io.SmallFiles;
+import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.text.SavedText;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
@@ -45,6 +46,9 @@ public final class TlsIdentity implements TlsSource {
     public static final String KEY_FILE = "key.pem";
 
     private static final int MAX_PEM_BYTES = 1 << 20;
+
+    /** A type of key store that takes a cluster's chain, which has two paths. The default type refuses every gap in a chain. */
+    private static final String ANY_CHAIN = "JKS";
 
     /** The kinds of alternative names in RFC 5280. */
     private static final int DNS_NAME = 2;
@@ -255,7 +259,7 @@ public final class TlsIdentity implements TlsSource {
             chain.add(certificateAt(beginning.start()));
         }
         try {
-            KeyStore store = KeyStore.getInstance("JKS");
+            KeyStore store = KeyStore.getInstance(ANY_CHAIN);
             store.load(null, null);
             store.setKeyEntry("client", secret, new char[0], chain.toArray(X509Certificate[]::new));
             KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
@@ -300,6 +304,7 @@ public final class TlsIdentity implements TlsSource {
         try {
             SslContextBuilder builder = SslContextBuilder.forServer(
                             new ByteArrayInputStream(certificates), new ByteArrayInputStream(key))
+                    .keyStoreType(CertificateAuthority.isShared(certificate()) ? ANY_CHAIN : KeyStore.getDefaultType())
                     .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK)
                     .protocols("TLSv1.3", "TLSv1.2");
             if (!clientAuthorities.isEmpty()) {
