@@ -46,7 +46,7 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
     static final int MAX_LINE = 5;
 
     /** From this number of grants on, the lines that no host uses are dropped. */
-    static final int MANY_GRANTS = 50;
+    static final int MANY_GRANTS = 30;
 
     /** The mail address stops OpenSSL, because the root does not permit it. rustls does not look into subjects. */
     private static final X500Name BARRIER = new X500Name("CN=coffer barrier,E=nobody@barrier.example");
