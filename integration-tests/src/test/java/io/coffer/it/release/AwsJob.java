@@ -73,6 +73,7 @@ final class AwsJob {
     }
 
     void restoreAll() throws IOException, InterruptedException {
-        office.sh(client + "rm -rf restored; aws s3 sync --only-show-errors s3://files restored; diff -r files restored");
+        office.sh(
+                client + "rm -rf restored; aws s3 sync --only-show-errors s3://files restored; diff -r files restored");
     }
 }

@@ -145,7 +145,8 @@ final class Rack implements AutoCloseable {
         network.cut(number);
         host(number).kill();
         // The kernel of a real host takes its addresses with it.
-        Release.run(directory, Map.of(), "ip", "-n", network.namespace(number), "address", "flush", "to", sharedAddress());
+        Release.run(
+                directory, Map.of(), "ip", "-n", network.namespace(number), "address", "flush", "to", sharedAddress());
     }
 
     void start(int number) throws IOException, InterruptedException {

@@ -83,13 +83,21 @@ final class RackHost implements AutoCloseable {
      * @param systemDisk the directory for the system's own files
      * @param mounts files of this machine, by their paths in the host
      */
-    RackHost(Path parent, Path systemDisk, String name, HostNetwork network, int number, Map<String, Path> mounts, String... serials)
+    RackHost(
+            Path parent,
+            Path systemDisk,
+            String name,
+            HostNetwork network,
+            int number,
+            Map<String, Path> mounts,
+            String... serials)
             throws IOException, InterruptedException {
         directory = Files.createTempDirectory(parent, name);
         for (String serial : serials) {
             run("truncate", "--size=6G", serial);
         }
-        system = SystemdHost.boot(Files.createTempDirectory(systemDisk, name), name, network, number, mounts, "keepalived", "nftables");
+        system = SystemdHost.boot(
+                Files.createTempDirectory(systemDisk, name), name, network, number, mounts, "keepalived", "nftables");
     }
 
     /** Plugs in those drives that are not there, and lets the host see the file systems of all. */

@@ -70,7 +70,8 @@ final class RansomwareWeekend {
     private void harden() throws Exception {
         Line line = typist.lines("Saturday: the cluster is hardened").getFirst();
         try (Store store = new Store(vault.s3(), vault.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
-                PseudoTerminal terminal = new PseudoTerminal(temp, Map.of(), rack.host(line.machine()).enter(), "TERM=dumb " + typist.command(line))) {
+                PseudoTerminal terminal = new PseudoTerminal(
+                        temp, Map.of(), rack.host(line.machine()).enter(), "TERM=dumb " + typist.command(line))) {
             terminal.answer("""
                     destination for alarms | y
                     webhook | %s

@@ -136,9 +136,10 @@ class RenewedRackIT {
 
     /** The copy has had the whole second renewal to join the cluster, or to serve a later object. */
     private void removeCopy() throws Exception {
-        host(COPIED).refuse(
-                "curl -fsS -m 20 --insecure --aws-sigv4 aws:amz:us-east-1:s3 --user %s:%s -H x-amz-content-sha256:UNSIGNED-PAYLOAD https://store-%d:9000/%s/%d -o object"
-                        .formatted(loadKey.accessKey(), loadKey.secretKey(), COPIED, BUCKET, objects - 1));
+        host(COPIED)
+                .refuse(
+                        "curl -fsS -m 20 --insecure --aws-sigv4 aws:amz:us-east-1:s3 --user %s:%s -H x-amz-content-sha256:UNSIGNED-PAYLOAD https://store-%d:9000/%s/%d -o object"
+                                .formatted(loadKey.accessKey(), loadKey.secretKey(), COPIED, BUCKET, objects - 1));
         copy.remove();
     }
 

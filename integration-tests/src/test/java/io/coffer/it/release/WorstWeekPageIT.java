@@ -215,8 +215,10 @@ class WorstWeekPageIT {
 
     /** A data drive shows only the plaintext of the earlier release, as the store says, and nothing once it is erased. */
     private void erase(int host, String serial, Line line) throws Exception {
+        // The store cannot read the serial number of a loop device.
+        String disk = "store-%d:/disks/%d".formatted(host, serial.endsWith("A") ? 1 : 2);
         List<Path> image = List.of(rack.drives(host).image(serial));
-        assertThat(rack.host(1).refuse("coffer admin disk returnable --json " + serial))
+        assertThat(rack.host(1).refuse("coffer admin disk returnable --json " + disk))
                 .contains("PLAINTEXT");
         assertThat(marks.foundIn(image)).as(serial).containsExactly(OLD_CONTENT);
         typist.type(line);

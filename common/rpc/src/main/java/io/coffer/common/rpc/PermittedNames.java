@@ -103,9 +103,7 @@ final class PermittedNames {
     static boolean permit(NameConstraints constraints, List<String> hosts) {
         PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
         validator.intersectPermittedSubtree(constraints.getPermittedSubtrees());
-        Stream.ofNullable(constraints.getExcludedSubtrees())
-                .flatMap(Stream::of)
-                .forEach(validator::addExcludedSubtree);
+        Stream.ofNullable(constraints.getExcludedSubtrees()).flatMap(Stream::of).forEach(validator::addExcludedSubtree);
         try {
             for (String host : hosts) {
                 validator.checkPermitted(name(host));

@@ -201,12 +201,12 @@ final class SecrecyRoutesTest extends AdminFixture {
         reach(PlaintextTraces.Stage.ORPHANS);
         DiskId early = add("/early", "EARLY", Long.MAX_VALUE);
         assertThat(summary())
-                .startsWith("every object is encrypted; deleted plaintext may lie on 3 disks, and can reach new ones");
+                .startsWith("every object is encrypted; deleted plaintext may lie on 3 drives, and can reach new ones");
         reach(PlaintextTraces.Stage.GONE);
         DiskId late = add("/late", "LATE");
         DiskId returned = add("/returned", "RETURNED", 5);
         assertThat(summary())
-                .isEqualTo("every object is encrypted; deleted plaintext may lie on 4 disks, but reaches no new one");
+                .isEqualTo("every object is encrypted; deleted plaintext may lie on 4 drives, but reaches no new one");
         assertThat(ok("GET", "/v1/encryption", "")
                         .get("plaintextDrives")
                         .valueStream()

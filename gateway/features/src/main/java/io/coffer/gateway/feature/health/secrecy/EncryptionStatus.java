@@ -129,7 +129,7 @@ public record EncryptionStatus(
     }
 
     private static String drives(List<String> names) {
-        return names.size() == 1 ? names.getFirst() : names.size() + " disks";
+        return names.size() == 1 ? names.getFirst() : names.size() + " drives";
     }
 
     private static String size(long bytes) {
