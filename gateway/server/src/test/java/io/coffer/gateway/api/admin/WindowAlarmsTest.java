@@ -162,6 +162,21 @@ final class WindowAlarmsTest extends WindowFixture {
     }
 
     @Test
+    void laterLockFilesRaiseNoAlarmAfterARestart() throws Exception {
+        write("KEY", 150);
+        write("KEY", 12);
+        assertThat(problems()).isEmpty();
+
+        now += MINUTE;
+        for (int i = 0; i < 60; i++) {
+            put("KEY", "locks/" + i, 10);
+            remove("KEY", "locks/" + i);
+        }
+        watch = new WindowWatch(metadata, bucketService, clock);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void rollbacksCountAndNeverBecomeUsual() throws Exception {
         write("KEY", 200);
         for (int day = 0; day < 3; day++) {

@@ -179,13 +179,19 @@ public final class WindowWatch implements Step {
         }
     }
 
-    /** Takes the later changes out of a sample, because later uploads would count as older objects. */
+    /**
+     * Takes the later changes out of a sample, because later uploads would count as older objects. That takes out too many objects, because a lock
+     * file counts as a write but not as a loss. So the objects that were written up to the minute remain, as far as the sample has them.
+     */
     private static WindowSample asAfter(long minute, WindowSample sample, List<BucketActivity> activity) {
-        BucketActivity later = BucketActivity.sum(
-                activity.stream().filter(one -> one.minute() > minute).toList());
+        Map<Boolean, List<BucketActivity>> isLater =
+                activity.stream().collect(Collectors.partitioningBy(one -> one.minute() > minute));
+        BucketActivity later = BucketActivity.sum(isLater.getOrDefault(true, List.of()));
+        BucketActivity earlier = BucketActivity.sum(isLater.getOrDefault(false, List.of()));
+        long written = Math.clamp(earlier.writes() - earlier.losses(), 0, sample.objects());
         return new WindowSample(
                 sample.bucket(),
-                Math.max(0, sample.objects() + later.losses() - later.writes()),
+                Math.max(written, sample.objects() + later.losses() - later.writes()),
                 Math.max(0, sample.bytes() + later.lostBytes() - later.writtenBytes()),
                 sample.lossMinute(),
                 sample.lossMark());
