@@ -253,7 +253,7 @@ public final class RestoreSource implements Closeable {
                     unknown.chunks() + " chunks of " + rounded(unknown.bytes()) + " are not in the backup, stored from "
                             + Instant.ofEpochMilli(unknown.oldestMillis()) + " to "
                             + Instant.ofEpochMilli(unknown.newestMillis())
-                            + ". Objects that were written after the backup are lost, but these chunks stay until you let them go: 'coffer admin orphan list' shows them after a day.");
+                            + ". They belong to interrupted uploads, or to lost objects that were written after the backup. They stay until you delete them: 'coffer admin orphan list' shows them after a day.");
         }
         return positions;
     }
