@@ -86,6 +86,8 @@ final class RansomwareWeekend {
                     access key | %s
                     secret key | %s
                     passphrase |
+                    unprotected bucket | y
+                    days |
                     new buckets | y
                     days |
                     long retentions | y

@@ -206,17 +206,22 @@ public final class SystemdHost implements AutoCloseable {
     private Result run(String script, Path input) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(enter());
         command.addAll(List.of("bash", "-e", "-o", "pipefail", "-c", script));
-        Path output = Files.createTempFile(directory, "output", ".log");
-        Process process = new ProcessBuilder(command)
-                .redirectInput(input.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        if (!process.waitFor(TIMEOUT)) {
-            process.destroyForcibly();
-            throw new IOException("no end of:\n" + script + "\n" + Files.readString(output));
+        // The output may have secrets, which tests search for on the host's system disk.
+        Path output = Files.createTempFile("coffer-host", ".log");
+        try {
+            Process process = new ProcessBuilder(command)
+                    .redirectInput(input.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
+            if (!process.waitFor(TIMEOUT)) {
+                process.destroyForcibly();
+                throw new IOException("no end of:\n" + script + "\n" + Files.readString(output));
+            }
+            return new Result(process.exitValue(), new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
+        } finally {
+            Files.delete(output);
         }
-        return new Result(process.exitValue(), new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
     }
 
     /** Shuts the host down in good order, and returns when it has booted again. */

@@ -233,7 +233,10 @@ class WorstWeekPageIT {
             typist.put("SERIAL", serial);
             erase(REMOVED, serial, lines.getLast());
         }
-        assertThat(foundOnSystemDisk()).as("the system disk before it is wiped").isSubsetOf(OLD_CONTENT);
+        // The earlier release has deleted a copy of each node's key without overwriting it.
+        assertThat(foundOnSystemDisk())
+                .as("the system disk before it is wiped")
+                .isSubsetOf(OLD_CONTENT, "metaserver's key", "gateway's key");
         rack.discard(REMOVED);
         week.awaitHealth();
     }
@@ -261,7 +264,7 @@ class WorstWeekPageIT {
         week.connectBackups();
         typist.type(lines.getLast());
         assertThat(rack.office.refuse(". ./stolen.env; restic snapshots --no-lock"))
-                .containsIgnoringCase("access key");
+                .contains("Access Denied");
         // Clients that have dropped the former authority take nobody with its key for the store.
         await(() -> assertThat(rack.office.refuse("curl -sS --cacert former.pem https://s3.example.com:9000"))
                 .contains("certificate"));
