@@ -21,6 +21,7 @@ import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.trust.ClientTrust;
+import io.coffer.metaserver.state.StateLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -54,6 +55,12 @@ public final class ClientCertificateIssuer {
     /** The certificate of a gateway's host lasts as long as that of a node, because macOS refuses one of more than 825 days. */
     private static final Duration RENEWED_BEFORE = CertificateAuthority.NODE_LIFE.dividedBy(3);
 
+    /** The most that roots may fill of their value. The remainder is for the first line, which grows at a switch. */
+    private static final int MAX_TRUST_BYTES = StateLimits.MAX_DOCUMENT_BYTES - 100;
+
+    /** One authority leaves room for its successor, so that a renewal can always replace it. */
+    private static final int MAX_AUTHORITY_BYTES = MAX_TRUST_BYTES / 4 * 3;
+
     private final TimedCalls<MetadataUnavailableException> calls;
     private final NamedValue<ClientTrust, MetadataUnavailableException> trust;
     private final Supplier<ClusterMap> map;
@@ -61,6 +68,9 @@ public final class ClientCertificateIssuer {
     private final Sealer sealer;
     private final WallClock clock;
     private final SecureRandom random;
+
+    /** Whether the last pass has found no room for a root. */
+    private volatile boolean isFull;
 
     /** @param signer the former authority during an overlap, and otherwise the present one */
     private record Authorities(CertificateAuthority signer, CertificateAuthority present, long formerRevision) {
@@ -88,12 +98,21 @@ public final class ClientCertificateIssuer {
 
     /** @param leads whether this metaserver leads the system group */
     public Job job(BooleanSupplier leads) {
-        return Job.every(JobKind.SHARED_CERTIFICATE, INTERVAL, this::issue)
+        return Job.every(JobKind.SHARED_CERTIFICATE, INTERVAL, this::issueForAll)
                 .forLeaderOf(() -> leads.getAsBoolean() ? List.of(GroupId.SYSTEM) : List.of())
                 .watching(Changes.Kind.SETTINGS);
     }
 
-    /** Returns when every gateway on the map and every shared host has its certificate and a root. Any metaserver may call it. */
+    /** Like {@link #issue}, but then fails if a host is left without a root. */
+    void issueForAll() throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
+        issue();
+        if (isFull) {
+            throw new IOException("there is no room for the root of a new host: renew the secrets and switch the"
+                    + " certificates, which merges the roots");
+        }
+    }
+
+    /** Returns when every gateway on the map and every shared host has its certificate, and a root if there is room. Any metaserver may call it. */
     public void issue() throws MetadataUnavailableException, RefusedException, GeneralSecurityException, IOException {
         SharedAddresses shared = SharedAddresses.stored(calls).read().value();
         if (calls.query(new ClusterQuery.GetClusterId()).version() < KnownVersions.RELEASE_0_6) {
@@ -166,18 +185,34 @@ public final class ClientCertificateIssuer {
         List<X509Certificate> used = authorities().certificates();
         List<ConstrainedAuthority> next = new ArrayList<>(known.authorities());
         next.removeIf(one -> used.contains(one.certificate()));
+        int first = next.size();
         for (X509Certificate certificate : used) {
+            next.add(known.authorities().stream()
+                    .filter(one -> one.certificate().equals(certificate))
+                    .findFirst()
+                    .orElse(new ConstrainedAuthority(certificate, List.of())));
+        }
+        boolean lacksRoom = false;
+        // The successor gets the room first, because a switch needs its roots.
+        for (int at = next.size() - 1; at >= first; at--) {
+            ConstrainedAuthority before = next.get(at);
             try {
-                next.add(known.authorities().stream()
-                        .filter(one -> one.certificate().equals(certificate))
-                        .findFirst()
-                        .orElse(new ConstrainedAuthority(certificate, List.of()))
-                        .permitting(hosts, random));
+                next.set(at, before.permitting(hosts, random));
             } catch (GeneralSecurityException e) {
                 throw new IOException("can't issue a root for clients", e);
             }
+            if (!next.get(at).equals(before)
+                    && (bytesOf(List.of(next.get(at))) > MAX_AUTHORITY_BYTES || bytesOf(next) > MAX_TRUST_BYTES)) {
+                next.set(at, before);
+                lacksRoom = true;
+            }
         }
+        isFull = lacksRoom;
         return known.with(next);
+    }
+
+    private static int bytesOf(List<ConstrainedAuthority> authorities) {
+        return ClientTrust.NONE.with(authorities).encode().remaining();
     }
 
     private static ClientTrust withoutOthers(ClientTrust known, Authorities authorities) {

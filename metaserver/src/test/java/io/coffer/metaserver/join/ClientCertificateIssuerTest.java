@@ -1,6 +1,7 @@
 package io.coffer.metaserver.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.address.SharedAddresses;
 import io.coffer.common.cluster.ClusterMap;
@@ -18,6 +19,7 @@ import io.coffer.common.rpc.ConstrainedAuthority;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.LiveClusterKey;
 import io.coffer.common.seal.Sealer;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.trust.ClientTrust;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +117,30 @@ final class ClientCertificateIssuerTest {
         return trust().authorities().stream()
                 .map(ConstrainedAuthority::certificate)
                 .toList();
+    }
+
+    @Test
+    @Tag(Suite.CI)
+    void aHostThatFindsNoRoomHoldsUpNoRenewalAndGetsItsRootWithTheSwitch() throws Exception {
+        found(first);
+        String last;
+        do {
+            last = "rack%d-store-1.internal".formatted(map.nodes().size());
+            join(Node.Role.GATEWAY, last + ":9000");
+            issuer.issue();
+        } while (trust().withChain(issued(ValueNames.GATEWAY_CERTIFICATE + last)).isPresent());
+        assertThat(map.nodes()).hasSizeGreaterThan(35);
+        assertThatThrownBy(issuer::issueForAll).hasMessageContaining("renew the secrets");
+
+        renew();
+        issuer.issue();
+        certificate(OF_HOST);
+        assertThat(trust().authorities().getLast().roots()).isNotEmpty();
+
+        askForSwitch();
+        issuer.issue();
+        issuer.issueForAll();
+        certificate(ValueNames.GATEWAY_CERTIFICATE + last);
     }
 
     @Test

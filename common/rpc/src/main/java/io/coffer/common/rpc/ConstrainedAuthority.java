@@ -48,6 +48,9 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
     /** From this number of grants on, the lines that no host uses are dropped. */
     static final int MANY_GRANTS = 30;
 
+    /** The largest name constraints of a grant. A chain has them three times, and Java refuses a chain of more than 32 KiB. */
+    private static final int MAX_CONSTRAINT_BYTES = 8 << 10;
+
     /** The mail address stops OpenSSL, because the root does not permit it. rustls does not look into subjects. */
     private static final X500Name BARRIER = new X500Name("CN=coffer barrier,E=nobody@barrier.example");
 
@@ -124,13 +127,29 @@ public record ConstrainedAuthority(X509Certificate certificate, List<Grant> gran
         List<List<String>> missing = wanted.stream()
                 .filter(hosts -> grants.stream().noneMatch(grant -> grant.permits(hosts)))
                 .toList();
-        NameConstraints constraints =
-                PermittedNames.of(missing.stream().flatMap(List::stream).toList());
+        NameConstraints constraints = constraintsFor(missing);
         if (missing.stream().noneMatch(hosts -> PermittedNames.permit(constraints, hosts))) {
             return this;
         }
-        // The exclusion for one host can hit another, which then gets a grant of its own.
+        // A host that did not fit, or that the exclusion for another one has hit, gets a further grant.
         return withoutUnusedLines(wanted).granting(constraints, random).permitting(wanted, random);
+    }
+
+    /** Constraints for as many of these certificates as fit. Other numbers are permitted only while all grants together stay that small. */
+    private NameConstraints constraintsFor(List<List<String>> missing) throws IOException {
+        List<String> hosts = missing.stream().flatMap(List::stream).toList();
+        NameConstraints wide = PermittedNames.of(hosts, true);
+        int total = wide.getEncoded().length;
+        for (Grant grant : grants) {
+            total += grant.constraints().getEncoded().length;
+        }
+        if (total <= MAX_CONSTRAINT_BYTES) {
+            return wide;
+        }
+        NameConstraints narrow = PermittedNames.of(hosts, false);
+        return missing.size() <= 1 || narrow.getEncoded().length <= MAX_CONSTRAINT_BYTES
+                ? narrow
+                : constraintsFor(missing.subList(0, missing.size() / 2));
     }
 
     private ConstrainedAuthority withoutUnusedLines(List<List<String>> wanted) {

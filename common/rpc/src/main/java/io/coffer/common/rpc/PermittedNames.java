@@ -44,8 +44,11 @@ final class PermittedNames {
 
     private PermittedNames() {}
 
-    /** @param hosts names, wildcards and addresses, whose order and repetitions do not matter */
-    static NameConstraints of(Collection<String> hosts) {
+    /**
+     * @param hosts names, wildcards and addresses, whose order and repetitions do not matter
+     * @param withNumbers whether a numbered host also permits its name with other numbers, which takes a hundred entries
+     */
+    static NameConstraints of(Collection<String> hosts, boolean withNumbers) {
         List<String> all = hosts.stream()
                 .map(host -> host.toLowerCase(Locale.ROOT))
                 .distinct()
@@ -59,7 +62,7 @@ final class PermittedNames {
             } else if (host.startsWith(WILDCARD)) {
                 permitted.add(subtree(GeneralName.dNSName, host.substring(WILDCARD.length())));
             } else if (!all.contains(WILDCARD + host)) {
-                neighbourhood(host).forEach(name -> permitted.add(subtree(GeneralName.dNSName, name)));
+                neighbourhood(host, withNumbers).forEach(name -> permitted.add(subtree(GeneralName.dNSName, name)));
                 if (!host.contains(".")) {
                     // A permitted name includes all names below it, and this one may be a top-level domain.
                     excluded.add(subtree(GeneralName.dNSName, "." + host));
@@ -120,7 +123,7 @@ final class PermittedNames {
     }
 
     /** The parent domain, unless others can register names in it. Otherwise the name itself, and a private one also with other numbers. */
-    private static List<String> neighbourhood(String host) {
+    private static List<String> neighbourhood(String host, boolean withNumbers) {
         if (!InternetDomainName.isValid(host)) {
             return List.of(host);
         }
@@ -129,7 +132,7 @@ final class PermittedNames {
             return List.of(name.parent().toString());
         }
         Matcher numbered = NUMBERED.matcher(host);
-        if (name.hasPublicSuffix() || !numbered.matches()) {
+        if (!withNumbers || name.hasPublicSuffix() || !numbered.matches()) {
             return List.of(host);
         }
         String digits = numbered.group(2);

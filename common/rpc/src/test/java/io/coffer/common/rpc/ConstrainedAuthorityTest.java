@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -100,6 +101,25 @@ final class ConstrainedAuthorityTest {
         }
         assertThat(newest.grants()).hasSizeLessThan(ConstrainedAuthority.MANY_GRANTS);
         verify(first.roots(), chain(newest, List.of("a.example.com")).orElseThrow());
+    }
+
+    /** 32 KiB is the default of {@code jdk.tls.maxHandshakeMessageSize}. */
+    @ParameterizedTest
+    @CsvSource({"rack%d-store-1.internal, 3", "rack%d-store-1.internal, 4", "host.LONG.LONG.LONG%d.com, 60"})
+    void theChainsOfManyHostsFitIntoAHandshakeOfJava(String form, int count) throws Exception {
+        List<List<String>> hosts = IntStream.rangeClosed(1, count)
+                .mapToObj(number -> List.of(form.formatted(number).replace("LONG", "a".repeat(60))))
+                .toList();
+        ConstrainedAuthority constrained = none.permitting(hosts, random);
+        for (List<String> names : List.of(hosts.getFirst(), hosts.getLast())) {
+            byte[] pem = chain(constrained, names).orElseThrow();
+            int bytes = 0;
+            for (X509Certificate one : Pem.decode(pem).certificates()) {
+                bytes += one.getEncoded().length;
+            }
+            assertThat(bytes).isLessThan(31 << 10);
+            verify(constrained.roots(), pem);
+        }
     }
 
     @Test
