@@ -119,7 +119,7 @@ public record NodeIdentity(
         if (!directory.exists(FILE)) {
             return Optional.empty();
         }
-        Pem pem = Pem.decode(directory.readSmall(FILE, Pem.MAX_BYTES));
+        Pem pem = Pem.decode(directory.readSecret(FILE, Pem.MAX_BYTES));
         if (pem.keys().size() != 1
                 || !pem.requests().isEmpty()
                 || pem.certificates().size() < 2) {

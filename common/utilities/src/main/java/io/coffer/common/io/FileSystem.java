@@ -1,5 +1,6 @@
 package io.coffer.common.io;
 
+import com.google.common.primitives.Bytes;
 import io.coffer.common.io.Destruction.Entry;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -74,6 +75,12 @@ public interface FileSystem extends SmallFiles {
      */
     default void replaceSecret(String path, byte[] content) throws IOException {
         Destruction.replace(this, path, content, entry -> exists(entry) ? Entry.FILE : Entry.ABSENT);
+    }
+
+    /** Reads a file that {@link #replaceSecret} may replace meanwhile. A reader that has opened the former file sees zeros, and then reads the new one. */
+    default byte[] readSecret(String path, int maxBytes) throws IOException {
+        byte[] content = readSmall(path, maxBytes);
+        return Bytes.indexOf(content, new byte[Long.BYTES]) < 0 ? content : readSmall(path, maxBytes);
     }
 
     /** The names (not paths) in a directory, sorted. */

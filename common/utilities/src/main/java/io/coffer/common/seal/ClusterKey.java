@@ -83,7 +83,7 @@ public final class ClusterKey {
             return Optional.empty();
         }
         return Optional.of(
-                parse(directory.readSmall(FILE, MAX_BYTES)).orElseThrow(() -> new IOException(FILE + " is damaged")));
+                parse(directory.readSecret(FILE, MAX_BYTES)).orElseThrow(() -> new IOException(FILE + " is damaged")));
     }
 
     /** Durable when this returns. */

@@ -1,10 +1,14 @@
 package io.coffer.common.seal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.fault.Attempt.Operation;
+import io.coffer.common.io.fault.Fault;
+import io.coffer.common.io.fault.FaultyFileSystem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -58,6 +62,16 @@ final class ClusterKeyTest {
             assertThat(former.readAllBytes()).containsOnly(0);
         }
         assertThat(ClusterKey.load(keys)).contains(used);
+    }
+
+    @Test
+    void aReaderThatASaveOvertakesGetsNoKeyOfZeros(@TempDir Path directory) throws IOException {
+        FileSystem keys = RealFileSystem.at(directory);
+        first.save(keys);
+        FaultyFileSystem overtaken = new FaultyFileSystem(keys);
+        Runnable save = () -> assertThatCode(() -> shared.save(keys)).doesNotThrowAnyException();
+        overtaken.inject(Operation.READ, new Fault.Before(save)).times(1);
+        assertThat(ClusterKey.load(overtaken)).contains(shared);
     }
 
     @Test
