@@ -106,10 +106,16 @@ final class FormerMetaserver {
                 || !directory.exists(former.get() + "/" + MetaserverProcess.META)) {
             return false;
         }
+        // An installation that has failed may have stored the key of an older backup.
+        String key = former.get() + "/" + ClusterKey.FILE;
+        if (directory.exists(key)) {
+            config.keys().replaceSecret(ClusterKey.FILE, directory.readSmall(key, BackupTarget.MAX_BYTES));
+        }
         directory.deleteRecursively(MetaserverProcess.META);
         directory.rename(former.get() + "/" + MetaserverProcess.META, MetaserverProcess.META);
         directory.rename(former.get() + "/" + NodeIdentity.FILE, certificate);
         directory.syncDirectory(RootCredentials.KEYS);
+        directory.destroy(key);
         directory.deleteRecursively(former.get());
         directory.syncDirectory("");
         out.accept(
