@@ -60,8 +60,8 @@ final class HostCopy {
                     .as(credential.getKey())
                     .containsPattern("does not exist|error: 40[13]");
         }
-        rack.office.refuse(CALL_RAFT);
-        rack.office.refuse(joinLine + " --yes --roles gateway");
+        assertThat(rack.office.refuse(CALL_RAFT)).contains("alert");
+        assertThat(rack.office.refuse(joinLine + " --yes --roles gateway")).contains("could not join");
         assertThat(json(rack.admin("host list --json"))).hasSameSizeAs(rack.numbers());
         rack.office.sh(rack.keyIn(1, "root").whoAmI());
     }

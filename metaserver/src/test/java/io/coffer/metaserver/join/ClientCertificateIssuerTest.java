@@ -128,7 +128,8 @@ final class ClientCertificateIssuerTest {
             last = "rack%d-store-1.internal".formatted(map.nodes().size());
             join(Node.Role.GATEWAY, last + ":9000");
             issuer.issue();
-        } while (trust().withChain(issued(ValueNames.GATEWAY_CERTIFICATE + last)).isPresent());
+        } while (trust().withChain(issued(ValueNames.GATEWAY_CERTIFICATE + last))
+                .isPresent());
         assertThat(map.nodes()).hasSizeGreaterThan(35);
         assertThatThrownBy(issuer::issueForAll).hasMessageContaining("renew the secrets");
 
