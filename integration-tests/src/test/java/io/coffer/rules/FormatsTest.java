@@ -28,6 +28,8 @@ final class FormatsTest {
     /** Classes that store nothing that another start would have to read, with the reason. */
     private static final Map<String, String> WITHOUT_FORMAT = Map.of(
             "NamedValue", "stores the values of its users, which are checked in its place",
+            "Destruction", "replaces the files of its users, which are checked in its place",
+            "WatchedFileSystem", "passes the calls of its users on",
             "SnapshotTable", "is for simulated disks",
             "DirectoryTarget", "stores what it is given, as backup.md describes it",
             "ScrapeConfigCommand", "writes files for Prometheus and Grafana",
@@ -106,7 +108,7 @@ final class FormatsTest {
 
     private static boolean stores(JavaCall<?> call) {
         return call.getTargetOwner().isEquivalentTo(FileSystem.class)
-                        && call.getName().equals("replace")
+                        && Set.of("replace", "replaceSecret").contains(call.getName())
                 || call.getTargetOwner().isEquivalentTo(ClusterCommand.SetDocument.class)
                         && call.getName().equals("<init>")
                 || call.getTargetOwner().isEquivalentTo(NamedValue.class)
