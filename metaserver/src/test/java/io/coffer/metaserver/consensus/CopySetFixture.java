@@ -21,6 +21,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs metadata in named directories whose calls can be made to fail. */
@@ -52,6 +55,17 @@ abstract class CopySetFixture {
             node.close();
             copies.close();
         }
+    }
+
+    /** A server that closes during its election leaves a thread of Ratis, which may then fail on the closed log during a later wait. */
+    @BeforeAll
+    static void ignoreThreadsOfClosedServers() {
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
+    }
+
+    @AfterAll
+    static void watchAllThreads() {
+        Awaitility.catchUncaughtExceptionsByDefault();
     }
 
     FaultyFileSystem directory(String name) {
