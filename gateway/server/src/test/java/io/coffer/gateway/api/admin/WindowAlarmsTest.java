@@ -200,6 +200,19 @@ final class WindowAlarmsTest extends WindowFixture {
     }
 
     @Test
+    void lockFilesDoNotMakeAnOldBucketLookYoung() throws Exception {
+        write("KEY", 100);
+        assertThat(problems()).isEmpty();
+        now += 2 * HOUR;
+        for (int i = 0; i < 400; i++) {
+            put("THIEF", "padding/" + i, 10);
+            put("THIEF", "lock", 10);
+        }
+        write("THIEF", 15);
+        assertThat(problems()).singleElement().asString().contains("15 objects");
+    }
+
+    @Test
     void paddingOfEarlierDaysHidesNoLossOfBytes() throws Exception {
         for (int i = 0; i < 6; i++) {
             put("KEY", "data/" + i, 2000);

@@ -101,10 +101,13 @@ record UsualLosses(List<Long> objects, List<Long> bytes, long olderBytes) {
                         .orElse(0));
     }
 
-    boolean areExceededBy(BucketActivity hour, WindowSample left, boolean ofRestic) {
+    /** @param counted the objects in a sample of at least an hour before; 0 if there is none */
+    boolean areExceededBy(BucketActivity hour, WindowSample left, long counted, boolean ofRestic) {
         long lost = hour.losses();
         long lostBytes = hour.lostBytes();
-        long older = left.objects() + lost - hour.writes();
+        long derived = left.objects() + lost - hour.writes();
+        // Lock files count as writes but not as losses, so many of them make an old bucket look young.
+        long older = derived >= FEW ? derived : Math.min(counted, left.objects() + lost);
         long size = older >= FEW ? older : left.objects() + Math.max(0, lost - hour.writes());
         long sizeBytes = Math.clamp(left.bytes() + lostBytes - hour.writtenBytes(), 0, olderBytes);
         // The files of a young bucket may all have come and gone within the hour.

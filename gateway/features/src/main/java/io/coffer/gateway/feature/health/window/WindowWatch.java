@@ -67,8 +67,18 @@ public final class WindowWatch implements Step {
     private final Deque<WindowSample> due = new ArrayDeque<>();
     private final Map<BucketId, WindowSample> examined = new HashMap<>();
     private final Map<BucketId, Learned> learned = new HashMap<>();
+    private final Map<BucketId, Counts> counts = new HashMap<>();
 
     private record Learned(long hour, UsualLosses usual) {}
+
+    /** The objects of a bucket at a minute, and at least an hour before it. */
+    private record Counts(long minute, long objects, long earlier) {
+        static final Counts NONE = new Counts(0, 0, 0);
+
+        Counts then(long now, long present) {
+            return now - minute < UsualLosses.HOUR ? this : new Counts(now, present, objects);
+        }
+    }
 
     public WindowWatch(MetadataService metadata, BucketService buckets, InstantSource clock) {
         this.metadata = metadata;
@@ -104,6 +114,9 @@ public final class WindowWatch implements Step {
             Set<BucketId> present = samples.stream().map(WindowSample::bucket).collect(Collectors.toSet());
             examined.keySet().retainAll(present);
             learned.keySet().retainAll(present);
+            counts.keySet().retainAll(present);
+            long now = TimeUnit.MILLISECONDS.toMinutes(clock.millis());
+            samples.forEach(one -> counts.put(one.bucket(), countsOf(one).then(now, one.objects())));
             samples.stream()
                     .filter(this::hasNewLosses)
                     .sorted(Comparator.comparingLong(WindowSample::lossMinute))
@@ -119,6 +132,10 @@ public final class WindowWatch implements Step {
             examined.put(sample.bucket(), sample);
         }
         return due.isEmpty() ? Progress.DONE : Progress.MORE;
+    }
+
+    private Counts countsOf(WindowSample sample) {
+        return counts.getOrDefault(sample.bucket(), Counts.NONE);
     }
 
     private boolean hasNewLosses(WindowSample sample) {
@@ -172,7 +189,11 @@ public final class WindowWatch implements Step {
             if (hour.stream().anyMatch(one -> isAlwaysUnusual(one, target != null))
                     || (!UsualLosses.areTrifling(sum)
                             && usual(bucket, minute, sample)
-                                    .areExceededBy(sum, asAfter(minute, sample, activity), ofRestic))) {
+                                    .areExceededBy(
+                                            sum,
+                                            asAfter(minute, sample, activity),
+                                            countsOf(sample).earlier(),
+                                            ofRestic))) {
                 raise(bucket, minute + 1, false);
                 return;
             }
