@@ -72,7 +72,7 @@ public final class OwnDrives implements Supplier<DriveReport> {
                 path,
                 createdMillis,
                 sysfs.serialsUnder(path),
-                List.copyOf(sysfs.drivesUnder(path)),
+                sysfs.knownDrivesUnder(path),
                 sysfs.fileSystemUnder(path));
     }
 }

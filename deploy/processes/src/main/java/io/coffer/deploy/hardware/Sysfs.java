@@ -21,6 +21,9 @@ public final class Sysfs {
     private static final Pattern ATA_PORT = Pattern.compile("/ata(\\d+)/");
     private static final String ENCLOSURE_LINK = "enclosure_device:";
 
+    /** The file systems whose subvolumes or datasets have device numbers of their own, although they share their drives. */
+    private static final Set<String> POOLED = Set.of("btrfs", "zfs");
+
     /** The page of a SCSI device's serial number begins with its type, code and length. */
     private static final int PAGE_HEADER_BYTES = 4;
 
@@ -49,19 +52,18 @@ public final class Sysfs {
     }
 
     /**
-     * The drive under a directory. A volume over several drives is known only by its own device name.
+     * The drive under a directory. A volume over several drives is known only by its own device name, if it has one.
      *
      * @param directory absolute and without links
      */
     Drive under(String directory) {
-        Optional<Path> block = blockDevice(directory).map(Sysfs::whole);
-        if (block.isEmpty()) {
-            return Drive.UNKNOWN;
+        List<Path> blocks = blockDevices(directory);
+        List<Drive> members =
+                blocks.stream().flatMap(Sysfs::members).map(this::describe).toList();
+        if (!members.isEmpty() && members.stream().allMatch(members.getFirst()::isSame)) {
+            return members.getFirst();
         }
-        List<Drive> members = members(block.get()).map(this::describe).toList();
-        return members.stream().allMatch(members.getFirst()::isSame)
-                ? members.getFirst()
-                : new Drive(name(block.get()), "", "", "");
+        return blocks.size() == 1 ? new Drive(name(blocks.getFirst()), "", "", "") : Drive.UNKNOWN;
     }
 
     /** The {@link Drive#identity} of the drive under a directory; empty if it is unknown, or if there are several. */
@@ -71,15 +73,22 @@ public final class Sysfs {
         return identities.size() == 1 ? identities.getFirst() : "";
     }
 
-    /** Names every drive under a directory, also those without an identity, and its pool if it is on ZFS. Directories with a name in common fail together. */
+    /** Names every drive under a directory, also those without an identity, and its pool on Btrfs or ZFS. Directories with a name in common fail together. */
     public Set<String> drivesUnder(String directory) {
-        Set<String> names = new TreeSet<>();
-        membersUnder(directory).forEach(block -> names.add(identity(block).isEmpty() ? name(block) : identity(block)));
-        List<String> mount = mount(directory);
-        if (typeUnder(directory).equals("zfs")) {
-            names.add("pool " + mount.get(mount.indexOf("-") + 2).replaceFirst("/.*", ""));
+        Set<String> names = new TreeSet<>(knownDrivesUnder(directory));
+        if (POOLED.contains(typeUnder(directory))) {
+            names.add("pool " + fileSystemUnder(directory));
         }
         return names;
+    }
+
+    /** Names every drive under a directory; empty if they are unknown, as on ZFS. */
+    List<String> knownDrivesUnder(String directory) {
+        return membersUnder(directory)
+                .map(block -> identity(block).isEmpty() ? name(block) : identity(block))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** The type of the file system under a directory; empty if it is unknown. */
@@ -91,7 +100,7 @@ public final class Sysfs {
 
     /** Whether a directory is in the writable layer of a Docker or Podman container on Btrfs or ZFS, where the type does not reveal that. */
     public boolean isInContainerLayer(String directory) {
-        return Set.of("btrfs", "zfs").contains(typeUnder(directory))
+        return POOLED.contains(typeUnder(directory))
                 && mount(directory).get(4).equals("/")
                 && Stream.of(".dockerenv", "run/.containerenv")
                         .map(root::resolve)
@@ -99,7 +108,7 @@ public final class Sysfs {
     }
 
     private Stream<Path> membersUnder(String directory) {
-        return blockDevice(directory).stream().flatMap(block -> members(whole(block)));
+        return blockDevices(directory).stream().flatMap(Sysfs::members);
     }
 
     private String identity(Path block) {
@@ -122,18 +131,48 @@ public final class Sysfs {
         return mount;
     }
 
-    private Optional<Path> blockDevice(String directory) {
-        List<String> mount = mount(directory);
+    /** The device or pool that a line of the table of mounts names; empty if there is none. */
+    private static String source(List<String> mount) {
         int source = mount.indexOf("-") + 2;
-        if (source < 2 || source >= mount.size()) {
+        return source < 2 || source >= mount.size() ? "" : MountPoints.unescape(mount.get(source));
+    }
+
+    /** The whole devices of the file system under a directory. Only Btrfs can have several. */
+    private List<Path> blockDevices(String directory) {
+        return mountedDevice(mount(directory)).stream()
+                .flatMap(this::withOtherBtrfsDevices)
+                .map(Sysfs::whole)
+                .toList();
+    }
+
+    private Optional<Path> mountedDevice(List<String> mount) {
+        String source = source(mount);
+        if (source.isEmpty()) {
             return Optional.empty();
         }
         // Btrfs has a device number of its own, so only the source names its device.
-        return Stream.of("sys/dev/block/" + mount.get(2), mount.get(source).replace("/dev/", "sys/class/block/"))
+        return Stream.of("sys/dev/block/" + mount.get(2), source.replace("/dev/", "sys/class/block/"))
                 .filter(path -> path.startsWith("sys/"))
                 .map(root::resolve)
                 .filter(Files::exists)
+                .findFirst()
+                .or(() -> mappedDevice(source));
+    }
+
+    private Optional<Path> mappedDevice(String source) {
+        return children(root.resolve("sys/block")).stream()
+                .filter(block -> source.equals("/dev/mapper/" + text(block.resolve("dm/name"))))
                 .findFirst();
+    }
+
+    private Stream<Path> withOtherBtrfsDevices(Path block) {
+        String name = name(real(block));
+        for (Path fileSystem : children(root.resolve("sys/fs/btrfs"))) {
+            if (Files.exists(fileSystem.resolve("devices").resolve(name))) {
+                return children(fileSystem.resolve("devices")).stream();
+            }
+        }
+        return Stream.of(block);
     }
 
     /** The serial numbers of all drives under a directory. */
@@ -145,9 +184,12 @@ public final class Sysfs {
                 .toList();
     }
 
-    /** The device number of the file system under a directory; empty if it is unknown. */
-    String fileSystemUnder(String directory) {
+    /** The device number of the file system under a directory, which all subvolumes of Btrfs share, or its pool on ZFS; empty if it is unknown. */
+    public String fileSystemUnder(String directory) {
         List<String> mount = mount(directory);
+        if (typeUnder(directory).equals("zfs")) {
+            return source(mount).replaceFirst("/.*", "");
+        }
         return mount.isEmpty() ? "" : mount.get(2);
     }
 

@@ -57,8 +57,12 @@ final class SharedFileSystems {
 
     /** The device of a directory. If its number is unknown, the directory counts as a device of its own. */
     private static Device device(String path) {
-        return new Device(
-                RealFileSystem.at(path).device().orElse(path), Sysfs.ofHost().identityUnder(path));
+        Sysfs sysfs = Sysfs.ofHost();
+        // The files of each subvolume of Btrfs show another number.
+        Object number = sysfs.typeUnder(path).equals("btrfs")
+                ? sysfs.fileSystemUnder(path)
+                : RealFileSystem.at(path).device().orElse(path);
+        return new Device(number, sysfs.identityUnder(path));
     }
 
     /**

@@ -79,7 +79,7 @@ public final class FakeHost {
                 "30 20 " + number + " / " + point.replace(" ", "\\040") + " rw shared:1 - xfs /dev/disk/by-label/x rw");
     }
 
-    void mountLine(String line) throws IOException {
+    public void mountLine(String line) throws IOException {
         Files.writeString(root.resolve("proc/self/mountinfo"), line + "\n", StandardOpenOption.APPEND);
     }
 

@@ -3,10 +3,13 @@ package io.coffer.deploy.hardware;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.hardware.Drive;
+import io.coffer.gateway.feature.health.secrecy.DriveReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +45,47 @@ final class SysfsTest {
     void btrfsIsFoundByItsSource() throws IOException {
         host.mountLine("31 20 0:45 / /disks/1 rw - btrfs /dev/sda1 rw");
         assertThat(sysfs.under("/disks/1")).isEqualTo(SDA);
+    }
+
+    @Test
+    void btrfsIsFoundBehindTheNameOfAMappedDevice() throws IOException {
+        host.block("dm-0", "sys/devices/virtual/block/dm-0");
+        host.write("sys/block/dm-0/dm/name", "crypt root\n");
+        host.link("sys/block/dm-0/slaves/sda1", "sys/class/block/sda1");
+        host.mountLine("31 20 0:45 / /disks/1 rw - btrfs /dev/mapper/crypt\\040root rw");
+        assertThat(sysfs.under("/disks/1")).isEqualTo(SDA);
+    }
+
+    @Test
+    void btrfsHasAllItsDrivesAlthoughItsSourceNamesOne() throws IOException {
+        host.link("sys/fs/btrfs/5d1e/devices/sda1", "sys/class/block/sda1");
+        host.link("sys/fs/btrfs/5d1e/devices/sdb1", "sys/class/block/sdb1");
+        host.mountLine("31 20 0:45 / /state rw - btrfs /dev/sda1 rw");
+        assertThat(sysfs.serialsUnder("/state")).containsExactly("Z1Z0AAAA", "Z1Z0BBBB");
+        assertThat(sysfs.drivesUnder("/state")).contains("Z1Z0AAAA", "Z1Z0BBBB");
+        assertThat(sysfs.identityUnder("/state")).isEmpty();
+        assertThat(sysfs.under("/state")).isEqualTo(Drive.UNKNOWN);
+    }
+
+    @Test
+    void subvolumesFailTogetherEvenIfTheirDrivesAreUnknown() throws IOException {
+        host.mountLine("31 20 0:45 /a /disks/1 rw - btrfs /dev/root rw");
+        host.mountLine("32 20 0:45 /b /disks/2 rw - btrfs /dev/root rw");
+        assertThat(sysfs.drivesUnder("/disks/1")).isNotEmpty().isEqualTo(sysfs.drivesUnder("/disks/2"));
+    }
+
+    @Test
+    void theDrivesOfAZfsPoolAreReportedAsUnknown() throws IOException {
+        host.mountLine("31 20 0:45 / /state rw - zfs tank/state rw");
+        host.mountLine("32 20 0:46 / /disks/1 rw - zfs tank/one rw");
+        assertThat(sysfs.drivesUnder("/state")).isNotEmpty().isEqualTo(sysfs.drivesUnder("/disks/1"));
+
+        DriveReport.Directory reported = new OwnDrives(sysfs, Optional.of("/state"), Map::of)
+                .get()
+                .directories()
+                .getFirst();
+        assertThat(reported.drives()).isEmpty();
+        assertThat(reported.fileSystem()).isEqualTo(sysfs.fileSystemUnder("/disks/1"));
     }
 
     @Test

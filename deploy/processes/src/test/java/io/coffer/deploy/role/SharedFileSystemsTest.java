@@ -1,6 +1,7 @@
 package io.coffer.deploy.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.coffer.common.id.DiskId;
 import io.coffer.common.io.RealFileSystem;
@@ -55,6 +56,24 @@ final class SharedFileSystemsTest {
         }
     }
 
+    @Test
+    void theSubvolumesOfBtrfsAreOneFileSystem(@TempDir Path root) throws Exception {
+        // Like two subvolumes, these directories have different device numbers.
+        String one = directory.toRealPath().toString();
+        String other = "/proc";
+        FakeHost host = new FakeHost(root);
+        host.mountLine("31 20 0:45 / / rw - btrfs /dev/sda1 rw");
+        System.setProperty(FakeHost.ROOT_PROPERTY, root.toString());
+        try {
+            SharedFileSystems files = SharedFileSystems.of(List.of(DiskConfig.of(one), DiskConfig.of(other)));
+            assertThat(files.at(one).space().totalBytes())
+                    .isEqualTo(RealFileSystem.at(one).space().totalBytes() / 2);
+            assertThat(files.at(one).backing()).isEqualTo(files.at(other).backing());
+        } finally {
+            System.clearProperty(FakeHost.ROOT_PROPERTY);
+        }
+    }
+
     private List<String> drives(String... names) {
         List<String> paths = Stream.of(names).map(this::path).toList();
         SharedFileSystems files =
@@ -79,6 +98,7 @@ final class SharedFileSystemsTest {
 
     @Test
     void aDiskThatHasLeftItsDeviceNoLongerSharesIt() throws Exception {
+        assumeFalse(Files.getFileStore(directory).type().equals("btrfs"), "the table of mounts does not follow links");
         SharedFileSystems files = SharedFileSystems.of(List.of(DiskConfig.of(path("a")), DiskConfig.of(path("b"))));
         RealFileSystem one = files.at(path("a"));
         one.createDirectories("");
