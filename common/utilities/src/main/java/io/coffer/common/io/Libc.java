@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The system calls the file system needs on 64-bit Linux, through the foreign function interface: those Java doesn't
  * offer (fallocate, punching holes, flock) and those it offers only on channels that an interrupt closes. Failures are
  * {@link IOException}s that describe the errno. Constants are those of the generic Linux ABI; x86-64 and aarch64 agree
- * on all but one.
+ * on all but O_DIRECT and O_TMPFILE.
  */
 final class Libc {
     static final int O_RDONLY = 0;

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param wwn its worldwide name
  * @param drive its {@link Drive#identity}
- * @param shingled whether its drive reports zones. Drives that manage their shingles themselves do not
+ * @param shingled whether its drive reports zones. Drives that manage their shingles themselves do not, and recent kernels hide those of host-aware ones
  * @param content the type of its file system or other signature
  * @param children its partitions, and the volumes and arrays on it
  */
