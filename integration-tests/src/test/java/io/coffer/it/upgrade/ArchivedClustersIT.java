@@ -99,7 +99,7 @@ class ArchivedClustersIT {
             assertThat(conversion.contentIn("disk/segments"))
                     .contains("stopped-plain/large null", "erasure-coded/large null");
             conversion.order("upgrade/finish");
-            conversion.order("tiers/WARM/recall");
+            conversion.recallTier();
             conversion.awaitStatus("plaintextIn", "REFERENCES");
             conversion.restartLater();
             conversion.awaitStatus("plaintextIn", "GONE");

@@ -81,6 +81,12 @@ final class Conversion {
         ask(data -> data.send("POST", route, Map.of()));
     }
 
+    /** Orders the objects of the remote tier back, which gives them the standard storage class. */
+    void recallTier() {
+        order("tiers/WARM/recall");
+        before.replaceAll((_, answer) -> answer.replace(", StorageClass=WARM", ""));
+    }
+
     void awaitStatus(Consumer<JsonNode> requirement) {
         ask(data -> requirement.accept(data.get("encryption")));
     }
