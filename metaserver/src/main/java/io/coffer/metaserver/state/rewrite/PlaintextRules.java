@@ -33,6 +33,8 @@ import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Applies the {@link PlaintextCommand}s and answers the {@link PlaintextQuery}s. {@link PlaintextRows} has the invariants. */
 public final class PlaintextRules {
@@ -158,14 +160,26 @@ public final class PlaintextRules {
         return List.of(after);
     }
 
-    /** After a split, the other group has its own copy of the walks. */
+    /** The check reads all partitions, so it also serves the following buckets. After a split, the other group has its own copy of the walks. */
     private static void drop(Transaction tx, Stamp stamp, BucketId bucket) {
-        if (partitions(tx).stream()
-                .noneMatch(stored -> stored.bucket().equals(bucket)
-                        && Usage.of(tx, stored.partition().id()).rows() > 0)) {
-            byte[] prefix = PlaintextRows.walk(bucket, "");
-            walks(tx, prefix, prefix, MAX_WALKS).forEach(walk -> PlaintextRows.finish(tx, stamp, walk));
+        byte[] first = PlaintextRows.walk(bucket, "");
+        if (walks(tx, first, first, 1).isEmpty()) {
+            return;
         }
+        Set<BucketId> occupied = occupiedBuckets(tx);
+        for (PlaintextWalk walk : walks(tx, PlaintextRows.walks(), first, MAX_WALKS)) {
+            if (!occupied.contains(walk.bucket())) {
+                PlaintextRows.finish(tx, stamp, walk);
+            }
+        }
+    }
+
+    /** The buckets of which this group has versions or uploads. */
+    private static Set<BucketId> occupiedBuckets(Reader reader) {
+        return partitions(reader).stream()
+                .filter(stored -> Usage.of(reader, stored.partition().id()).rows() > 0)
+                .map(StoredPartition::bucket)
+                .collect(Collectors.toSet());
     }
 
     public static Reply answer(Reader reader, PlaintextQuery<?> query) throws RefusedException {

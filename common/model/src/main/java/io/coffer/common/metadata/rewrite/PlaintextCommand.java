@@ -67,7 +67,7 @@ public sealed interface PlaintextCommand<R extends Reply> extends BucketGroupCom
         }
     }
 
-    /** Deletes a batch of a bucket's walks, but only if the group serves no version or upload of that bucket. */
+    /** Deletes a batch of walks that begins with this bucket's, except those of buckets of which the group serves a version or an upload. */
     record DropPlaintextWalks(BucketId bucket) implements PlaintextCommand<Reply.Done> {}
 
     /**

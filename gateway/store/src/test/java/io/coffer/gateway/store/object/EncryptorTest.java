@@ -8,6 +8,7 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.job.JobException;
@@ -35,6 +36,8 @@ import io.coffer.common.metadata.rewrite.EncryptionProgress;
 import io.coffer.common.metadata.rewrite.FindRuns;
 import io.coffer.common.metadata.rewrite.FoundRun;
 import io.coffer.common.metadata.rewrite.PlaintextCommand;
+import io.coffer.common.metadata.rewrite.PlaintextQuery;
+import io.coffer.common.metadata.rewrite.PlaintextWalk;
 import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.rewrite.RunReplacement;
 import io.coffer.common.metadata.rewrite.TierPlaintext;
@@ -231,6 +234,28 @@ class EncryptorTest extends PlaintextFixture {
         encryptAll();
 
         assertThat(group.calls(PlaintextCommand.DropPlaintextWalks.class)).isNotEmpty();
+    }
+
+    @Test
+    void oneCommandSkipsAllDeletedBucketsAndNoOther() throws Exception {
+        Bucket first = newBucket("first");
+        Bucket kept = newBucket("kept");
+        Bucket last = newBucket("last");
+        for (Bucket each : List.of(first, kept, last)) {
+            put(each, "k", INLINE);
+        }
+        group.upgraded();
+        for (Bucket gone : List.of(first, last)) {
+            delete(gone, "k");
+            buckets.delete(gone);
+        }
+
+        group.execute(GroupId.ONLY_BUCKETS, new PlaintextCommand.DropPlaintextWalks(first.id()));
+
+        assertThat(group.ask(GroupId.ONLY_BUCKETS, new PlaintextQuery.ListPlaintextWalks(null, 10))
+                        .walks())
+                .extracting(PlaintextWalk::bucket)
+                .containsExactly(kept.id());
     }
 
     @Test
