@@ -21,6 +21,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 @OwnStore
 @Tag(Suite.FEATURES)
 final class DeliveryIT {
+    private static final int HALF = 6 << 20;
     private static final String HOST = "films.cdn.example.test";
 
     @Test
@@ -50,8 +51,12 @@ final class DeliveryIT {
                     .asString();
             String path = url.substring(("http://" + HOST).length()) + "film";
 
+            // The cache leaves blocks out while its memory is full of those that wait for the disk, so the film comes
+            // in two halves.
+            assertThat(get(store, path, "bytes=0-" + (HALF - 1)).body()).isEqualTo(Arrays.copyOf(film, HALF));
+            awaitOnDisk(store, HALF);
             assertThat(Arrays.mismatch(get(store, path, "").body(), film)).isEqualTo(-1);
-            Awaitility.await().until(() -> metrics(store).matches("(?s).*\ncoffer_cache_disk_bytes 1\\.15.*"));
+            awaitOnDisk(store, film.length);
             assertThat(Arrays.mismatch(get(store, path, "").body(), film)).isEqualTo(-1);
             assertThat(get(store, path, "bytes=1000000-1099999").body())
                     .isEqualTo(Arrays.copyOfRange(film, 1_000_000, 1_100_000));
@@ -75,6 +80,17 @@ final class DeliveryIT {
     private static RawResponse get(Store store, String path, String range) {
         var request = store.request("GET", path).anonymous().header("Host", HOST);
         return (range.isEmpty() ? request : request.header("Range", range)).send();
+    }
+
+    private static void awaitOnDisk(Store store, int bytes) {
+        String name = "coffer_cache_disk_bytes ";
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(metrics(store)
+                                .lines()
+                                .filter(line -> line.startsWith(name))
+                                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+                                .sum())
+                        .isGreaterThan(bytes));
     }
 
     private static String metrics(Store store) {
