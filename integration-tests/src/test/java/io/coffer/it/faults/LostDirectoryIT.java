@@ -155,7 +155,7 @@ class LostDirectoryIT {
             Files.move(temp.resolve("gone/two"), enclosure.resolve("two"));
             Awaitility.await()
                     .atMost(PATIENCE.multipliedBy(2))
-                    .until(() -> store.output().contains("the store goes on"));
+                    .untilAsserted(() -> assertThat(store.output()).contains("the store goes on"));
             requireAll(s3);
         }
     }

@@ -221,6 +221,9 @@ final class CopyMembership {
                         announce(directory, live);
                     }
                     write();
+                    if (agreed.contains(directory.id)) {
+                        throw new IOException("another copy has failed as well");
+                    }
                     // One that is only slow lacks something from now on, and may be all that is left after a crash.
                     directory.writeInBackground(record(directory));
                 } else {

@@ -32,7 +32,11 @@ final class CopyQuorumTest extends CopySetFixture {
             ConsensusGroup group = store.group();
             failAtOnce(store, _ -> true, new Fault.InputOutputError(), "b", "c");
             assertThat(propose(group, "a", "one")).failsWithin(PATIENCE).withThrowableOfType(ExecutionException.class);
-            assertThat(store.copies().complete().allowsContinuing(quorum("a"))).isFalse();
+            CompleteCopies complete = store.copies().complete();
+            assertThat(complete.allowsContinuing(quorum("a"))).isFalse();
+            assertThat(List.of("b", "c"))
+                    .as("no record excludes either, so both are still waited for")
+                    .allMatch(name -> complete.includes(directory(name)));
         }
         directories.values().forEach(FaultyFileSystem::clear);
         assertThat(quorum("b", "c").allowsStart()).isTrue();
