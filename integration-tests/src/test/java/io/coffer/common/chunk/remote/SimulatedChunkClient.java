@@ -9,6 +9,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.netty.channel.Channel;
 import java.lang.reflect.Field;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -38,8 +39,21 @@ public final class SimulatedChunkClient {
         SimulatedLane lane = new SimulatedLane();
         long number = server.applyAsLong(lane.otherEnd());
         if (number != 0) {
-            pool.giveBack(number, lane);
+            synchronized (pool) {
+                ownLanes(pool).add(lane);
+                pool.giveBack(number, lane);
+            }
             var _ = lane.closed().thenRun(() -> addLane(pool, server));
+        }
+    }
+
+    /** A pool takes back only the lanes in this set. */
+    @SuppressWarnings("unchecked") // The field is declared with this type.
+    private static Set<Lane> ownLanes(LanePool pool) {
+        try {
+            return (Set<Lane>) field(pool, "all").get(pool);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the chunk client has changed", e);
         }
     }
 
