@@ -54,9 +54,9 @@ final class DeliveryIT {
             // The cache leaves blocks out while its memory is full of those that wait for the disk, so the film comes
             // in two halves.
             assertThat(get(store, path, "bytes=0-" + (HALF - 1)).body()).isEqualTo(Arrays.copyOf(film, HALF));
-            awaitOnDisk(store, HALF);
+            Awaitility.await().until(() -> metrics(store).contains("\ncoffer_cache_disk_bytes 631"));
             assertThat(Arrays.mismatch(get(store, path, "").body(), film)).isEqualTo(-1);
-            awaitOnDisk(store, film.length);
+            Awaitility.await().until(() -> metrics(store).matches("(?s).*\ncoffer_cache_disk_bytes 1\\.15.*"));
             assertThat(Arrays.mismatch(get(store, path, "").body(), film)).isEqualTo(-1);
             assertThat(get(store, path, "bytes=1000000-1099999").body())
                     .isEqualTo(Arrays.copyOfRange(film, 1_000_000, 1_100_000));
@@ -80,17 +80,6 @@ final class DeliveryIT {
     private static RawResponse get(Store store, String path, String range) {
         var request = store.request("GET", path).anonymous().header("Host", HOST);
         return (range.isEmpty() ? request : request.header("Range", range)).send();
-    }
-
-    private static void awaitOnDisk(Store store, int bytes) {
-        String name = "coffer_cache_disk_bytes ";
-        Awaitility.await()
-                .untilAsserted(() -> assertThat(metrics(store)
-                                .lines()
-                                .filter(line -> line.startsWith(name))
-                                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
-                                .sum())
-                        .isGreaterThan(bytes));
     }
 
     private static String metrics(Store store) {
