@@ -1,5 +1,6 @@
 package io.coffer.deploy.packaging;
 
+import io.coffer.common.concurrent.CarrierWatch;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.deploy.cli.admin.client.AdminClient;
@@ -57,6 +58,7 @@ final class Rehearsal {
      * command that starts {@code coffer} in another JVM, which records the classes that tools use.
      */
     public static void main(String[] args) {
+        CarrierWatch.start();
         try {
             new Rehearsal(args[0])
                     .run(

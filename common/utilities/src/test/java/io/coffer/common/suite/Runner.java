@@ -1,5 +1,6 @@
 package io.coffer.common.suite;
 
+import io.coffer.common.concurrent.CarrierWatch;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -59,6 +60,7 @@ public final class Runner implements TestExecutionListener {
      * tests by their tags, and {@code coffer.until} is the second of the epoch by which the JVM must have ended.
      */
     public static void main(String[] arguments) throws IOException {
+        CarrierWatch.start();
         Runner runner = new Runner(Path.of(System.getProperty("coffer.reports")), System.out);
         CompletableFuture<Boolean> passed = new CompletableFuture<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
