@@ -226,8 +226,9 @@ class RestoreIT {
                 s3.putObject(request -> request.bucket(BUCKET).key("tick"), RequestBody.empty());
                 try (InputStream metrics =
                         store.admin().resolve("/metrics").toURL().openStream()) {
+                    // The two objects have 4 MiB, and their encryption adds 16 bytes for every 64 KiB.
                     assertThat(new String(metrics.readAllBytes(), StandardCharsets.UTF_8))
-                            .contains("coffer_backup_kept_bytes 4194304");
+                            .contains("coffer_backup_kept_bytes " + ((4 << 20) + 64 * 16));
                 }
             });
             assertThat(store.stop()).isZero();
