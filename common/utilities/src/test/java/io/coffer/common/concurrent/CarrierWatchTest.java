@@ -3,17 +3,15 @@ package io.coffer.common.concurrent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import jdk.management.VirtualThreadSchedulerMXBean;
 import org.junit.jupiter.api.Test;
 
 class CarrierWatchTest {
     private static final int CARRIERS = 2;
 
-    /** A process whose carriers wait for a class, which waits for the last virtual thread in the queue. It ends when all is back to normal. */
+    /** A process whose carriers wait for a class, which waits for the last virtual thread in the queue. It ends with its spare threads. */
     static final class Deadlocked {
         private static final CountDownLatch LAST_HAS_RUN = new CountDownLatch(1);
         private static final Duration POLL = Duration.ofMillis(10);
@@ -29,30 +27,23 @@ class CarrierWatchTest {
         }
 
         public static void main(String[] arguments) throws InterruptedException {
-            VirtualThreadSchedulerMXBean scheduler =
-                    ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
             for (int i = 0; i < 6 * CARRIERS; i++) {
                 Thread.startVirtualThread(() -> Awaited.use());
-            }
-            // Each thread submits to one queue of the scheduler, and none of them must stay empty.
-            for (int i = 0; i < 200; i++) {
-                Thread.ofPlatform()
-                        .start(() -> Thread.startVirtualThread(() -> Awaited.use()))
-                        .join();
             }
             Thread last = Thread.startVirtualThread(LAST_HAS_RUN::countDown);
 
             CarrierWatch.start();
 
             last.join();
-            while (scheduler.getParallelism() != CARRIERS) {
+            while (Thread.getAllStackTraces().keySet().stream()
+                    .anyMatch(thread -> thread.getName().equals("spare-carrier"))) {
                 Thread.sleep(POLL);
             }
         }
     }
 
     @Test
-    void aDeadlockOfAllCarriersEndsAndTheirNumberIsRestored() throws Exception {
+    void aDeadlockOfAllCarriersEndsAndSoDoTheSpareThreads() throws Exception {
         Process process = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-Djdk.virtualThreadScheduler.parallelism=" + CARRIERS,
