@@ -39,8 +39,8 @@ final class CopyMembership {
     /** Whether the groups are open, and the other directories know who is a member now. */
     private boolean begun;
 
-    /** The members that were lost while the groups were opened, and have not been told. */
-    private final List<CopyDirectory> unaware = new ArrayList<>();
+    /** The lost members that the next record is to exclude. There are several if one is found lost while the loss of another is recorded. */
+    private final List<CopyDirectory> lost = new ArrayList<>();
 
     private volatile boolean abandoned;
 
@@ -84,28 +84,29 @@ final class CopyMembership {
 
     /** Writes the first record of this start. */
     void begin() throws IOException {
-        informUnaware();
+        informLost();
         begun = true;
         // A directory that was always alone has no record.
         if (!others.isEmpty() || live.isThere()) {
             write();
         }
+        lost.clear();
     }
 
-    /** Applies the rule of {@link #drop} to the members that were lost before the first record. */
-    private void informUnaware() throws IOException {
+    /** Announces the change to lost members, until those that know of it are enough to continue. */
+    private void informLost() throws IOException {
         Set<UUID> aware = new HashSet<>(CopyDirectory.idsOf(members()));
         IOException failure = null;
-        for (CopyDirectory lost : unaware) {
+        for (CopyDirectory directory : lost) {
             if (new CopyQuorum(agreed, aware, 0).allowsContinuing()) {
                 return;
             }
             try {
-                announce(lost, live);
-                aware.add(lost.id);
+                announce(directory, live);
+                aware.add(directory.id);
             } catch (IOException e) {
                 failure = new IOException(
-                        "cannot record that the copy in " + lost.path() + " is lost: " + e.getMessage(), e);
+                        "cannot record that the copy in " + directory.path() + " is lost: " + e.getMessage(), e);
             }
         }
         if (failure != null && !new CopyQuorum(agreed, aware, 0).allowsContinuing()) {
@@ -215,19 +216,10 @@ final class CopyMembership {
         directory.noteProblem(why);
         if (directory.member) {
             directory.member = false;
+            lost.add(directory);
             try {
                 if (begun) {
-                    if (!new CopyQuorum(agreed, CopyDirectory.idsOf(members()), 0).allowsContinuing()) {
-                        announce(directory, live);
-                    }
-                    write();
-                    if (agreed.contains(directory.id)) {
-                        throw new IOException("another copy has failed as well");
-                    }
-                    // One that is only slow lacks something from now on, and may be all that is left after a crash.
-                    directory.writeInBackground(record(directory));
-                } else {
-                    unaware.add(directory);
+                    recordLoss(directory);
                 }
             } catch (IOException e) {
                 // The live directory fails as well, or too many are lost at once: nothing more may be acknowledged,
@@ -239,6 +231,20 @@ final class CopyMembership {
             }
         }
         directory.dismiss();
+    }
+
+    private void recordLoss(CopyDirectory directory) throws IOException {
+        try {
+            informLost();
+            write();
+        } finally {
+            lost.remove(directory);
+        }
+        if (agreed.contains(directory.id)) {
+            throw new IOException("another copy has failed as well");
+        }
+        // One that is only slow lacks something from now on, and may be all that is left after a crash.
+        directory.writeInBackground(record(directory));
     }
 
     List<CopySet.Status> status() {

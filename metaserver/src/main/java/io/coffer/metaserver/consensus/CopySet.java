@@ -118,6 +118,10 @@ public final class CopySet implements Closeable {
                         throw new IOException("the metadata in " + live.path() + " can't be used", e);
                     } catch (IOException e) {
                         membership.drop(other, e);
+                        if (other.member) {
+                            // Its copier has not resumed, so writes would not wait for it.
+                            throw new IOException("cannot record that the copy in " + other.path() + " is lost", e);
+                        }
                     }
                 }
                 if (other.member || membership.hasBegun()) {

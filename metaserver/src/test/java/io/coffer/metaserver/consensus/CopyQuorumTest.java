@@ -7,15 +7,20 @@ import static io.coffer.metaserver.consensus.Groups.propose;
 import static io.coffer.metaserver.consensus.Groups.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.suite.Suite;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +29,9 @@ import org.junit.jupiter.api.Test;
 /** Directories that lack an acknowledged change are never enough for a start. */
 @Tag(Suite.CLUSTER)
 final class CopyQuorumTest extends CopySetFixture {
+    private static final Predicate<Attempt> ALLOCATING =
+            attempt -> attempt.is(Attempt.Operation.WRITE) && !attempt.path().equals(CopyRecord.FILE);
+
     @Test
     @Tag(Suite.CI)
     void nothingIsAcknowledgedWithoutCopiesThatCouldStartAlone() throws Exception {
@@ -61,11 +69,65 @@ final class CopyQuorumTest extends CopySetFixture {
     void copiesThatFillUpAtOnceAreToldAndHoldUpNobody() throws Exception {
         try (Running store = start(List.of("a", "b", "c"))) {
             store.awaitCopies(2);
-            Predicate<Attempt> allocating = attempt ->
-                    attempt.is(Attempt.Operation.WRITE) && !attempt.path().equals(CopyRecord.FILE);
-            failAtOnce(store, allocating, new Fault.NoSpace(), "b", "c");
+            failAtOnce(store, ALLOCATING, new Fault.NoSpace(), "b", "c");
             put(store.group(), "a", "one");
             assertThat(quorum("b", "c").allowsStart()).isFalse();
+        }
+    }
+
+    @Test
+    void writesGoOnIfACopyIsFoundDeadWhileAFullOneIsDropped() throws Exception {
+        try (Running store = start(List.of("a", "b", "c"))) {
+            store.awaitCopies(2);
+            put(store.group(), "a", "one");
+            // Only its record fails, so the full copy is the first to be dropped.
+            failAtOnce(store, attempt -> attempt.path().startsWith(CopyRecord.FILE), new Fault.InputOutputError(), "c");
+            failAtOnce(store, ALLOCATING, new Fault.NoSpace(), "b");
+            put(store.group(), "b", "two");
+            assertThat(store.roles()).containsExactly(CopySet.Role.LIVE, CopySet.Role.BEHIND, CopySet.Role.BEHIND);
+        }
+        directories.values().forEach(FaultyFileSystem::clear);
+        assertThat(quorum("b", "c").allowsStart()).isFalse();
+    }
+
+    @Test
+    void aGroupIsNotReopenedWithoutCopiesThatCouldStartAlone() throws Exception {
+        try (Running store = start(List.of("a", "b", "c"))) {
+            store.awaitCopies(2);
+            ConsensusGroup group = store.group();
+            List<Path> marks;
+            try (Stream<Path> groups = Files.list(temp.resolve("a").resolve(RaftNode.DIRECTORY))) {
+                marks = groups.map(each -> each.resolve(TextState.FULL)).toList();
+            }
+            for (Path mark : marks) {
+                Files.createFile(mark);
+            }
+            assertThat(propose(group, "a", "one")).failsWithin(PATIENCE);
+            await().atMost(PATIENCE).until(() -> group.failure().isPresent());
+            for (Path mark : marks) {
+                Files.delete(mark);
+            }
+
+            AtomicInteger attempts = new AtomicInteger();
+            CompletableFuture<ConsensusGroup> reopened = new CompletableFuture<>();
+            store.node()
+                    .reopenStopped(
+                            () -> {
+                                if (attempts.incrementAndGet() == 1) {
+                                    failAtOnce(store, _ -> true, new Fault.InputOutputError(), "b", "c");
+                                }
+                                return true;
+                            },
+                            reopened::complete);
+            await().atMost(PATIENCE).until(() -> attempts.get() > 1 || reopened.isDone());
+            assertThat(reopened).isNotDone();
+
+            directories.values().forEach(FaultyFileSystem::clear);
+            assertThat(reopened).succeedsWithin(PATIENCE);
+            put(store.group(), "b", "two");
+        }
+        try (Running store = start(List.of("b", "c"))) {
+            assertThat(get(store.group(), "b")).isEqualTo("two");
         }
     }
 
