@@ -26,7 +26,8 @@ final class BackgroundThreadsTest {
                 isOfThread(use, "sleep") || use.getTarget().getFullName().matches(".*\\.(sleep|parkNanos)\\(.*")));
         assertThat(found)
                 .containsExactlyInAnyOrder(
-                        "ClusterMapWatch", // It and the next four are the machinery below the jobs.
+                        "CarrierWatch", // It and the next five are the machinery below the jobs.
+                        "ClusterMapWatch",
                         "HeartbeatSender",
                         "RaftNode",
                         "GroupCopier",
