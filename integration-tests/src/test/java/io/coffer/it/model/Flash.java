@@ -1,5 +1,8 @@
 package io.coffer.it.model;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,11 @@ final class Flash {
                 "protection/policies",
                 Map.of("name", MIXED, "large", "ec-2+1", "smallBelow", "256KiB", "smallClass", CLASS));
         store.admin("POST", "protection/policies", Map.of("name", FAST, "large", "replica-3", "largeClass", CLASS));
+    }
+
+    /** Gives an empty directory the class, as the manual tells an operator to do. Without it, too few disks of the class may be left. */
+    static void label(Path directory) throws IOException {
+        Files.writeString(directory.resolve("class"), CLASS + "\n");
     }
 
     /** The disks that began as flash. One that has another class now comes first. */

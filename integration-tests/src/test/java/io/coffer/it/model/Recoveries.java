@@ -71,6 +71,9 @@ final class Recoveries {
         Host loser = Choice.any(random, store.hosts);
         scene.journal.note(lostName + " of " + loser.name + " is lost too");
         empty(disk(loser, lostName));
+        if (lostName.equals(Flash.DIRECTORY)) {
+            Flash.label(disk(loser, lostName));
+        }
         for (String name : DISKS) {
             Path aside = Files.createTempDirectory(scene.directory, "disk");
             Path free = aside;
