@@ -9,6 +9,7 @@ import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
+import io.coffer.it.ProcessUse;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import java.io.IOException;
@@ -93,6 +94,10 @@ class FullQueueIT {
                 for (Future<?> request : requests) {
                     request.get(SOON.toSeconds(), TimeUnit.SECONDS);
                 }
+                ProcessHandle server = ProcessHandle.of(process.pid()).orElseThrow();
+                assertThat(ProcessUse.of(List.of(server)).threads().values())
+                        .as("spare carriers, which would hide calls that block a carrier")
+                        .noneMatch(thread -> thread.name().equals("spare-carrier"));
                 assertThat(filling).as("the wait for room in the queue").isNotDone();
             }
             filling.get();

@@ -91,17 +91,12 @@ final class CopyQuorumTest extends CopySetFixture {
     }
 
     @Test
+    @Tag(Suite.CI)
     void aGroupIsNotReopenedWithoutCopiesThatCouldStartAlone() throws Exception {
         try (Running store = start(List.of("a", "b", "c"))) {
             store.awaitCopies(2);
             ConsensusGroup group = store.group();
-            List<Path> marks;
-            try (Stream<Path> groups = Files.list(temp.resolve("a").resolve(RaftNode.DIRECTORY))) {
-                marks = groups.map(each -> each.resolve(TextState.FULL)).toList();
-            }
-            for (Path mark : marks) {
-                Files.createFile(mark);
-            }
+            List<Path> marks = TextState.mark(temp.resolve("a"), TextState.FULL);
             assertThat(propose(group, "a", "one")).failsWithin(PATIENCE);
             await().atMost(PATIENCE).until(() -> group.failure().isPresent());
             for (Path mark : marks) {

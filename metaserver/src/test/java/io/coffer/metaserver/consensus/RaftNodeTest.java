@@ -266,7 +266,7 @@ final class RaftNodeTest {
         try (RaftNode node = alone(directory)) {
             ConsensusGroup group = leading(node, DATA);
             put(group, "a", "one");
-            List<Path> full = mark(TextState.FULL);
+            List<Path> full = TextState.mark(directory, TextState.FULL);
             node.reopenStopped(() -> full.stream().noneMatch(Files::exists), opened::add);
             assertThatThrownBy(() -> propose(group, "b", "two").get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .hasCauseInstanceOf(MetadataUnavailableException.class);
@@ -299,8 +299,8 @@ final class RaftNodeTest {
         RaftNode node = alone(directory);
         ConsensusGroup group = leading(node, DATA);
         put(group, "a", "one");
-        List<Path> slow = mark(TextState.SLOW);
-        mark(TextState.FULL);
+        List<Path> slow = TextState.mark(directory, TextState.SLOW);
+        TextState.mark(directory, TextState.FULL);
         CompletableFuture<List<Outcome>> first = propose(group, "b", "two");
         CompletableFuture<List<Outcome>> second = propose(group, "c", "three");
         // An entry that is not committed yet would not hold up the close.
@@ -342,18 +342,6 @@ final class RaftNodeTest {
             assertThat(group.status().nodes()).containsExactly(SELF);
             assertThat(group.figures().members()).isOne();
         }
-    }
-
-    /** A file of this name for each group; returns them. */
-    private List<Path> mark(String name) throws IOException {
-        List<Path> marks;
-        try (Stream<Path> found = Files.list(directory.resolve("raft"))) {
-            marks = found.map(group -> group.resolve(name)).toList();
-        }
-        for (Path mark : marks) {
-            Files.createFile(mark);
-        }
-        return marks;
     }
 
     @Test

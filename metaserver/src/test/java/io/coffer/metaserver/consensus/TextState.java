@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
@@ -284,4 +285,17 @@ public final class TextState implements ReplicatedState {
 
     @Override
     public void close() {}
+
+    /** Creates a file of this name for each group in a server's directory, and returns the files. */
+    @CanIgnoreReturnValue
+    static List<Path> mark(Path directory, String name) throws IOException {
+        List<Path> marks;
+        try (Stream<Path> found = Files.list(directory.resolve(RaftNode.DIRECTORY))) {
+            marks = found.map(group -> group.resolve(name)).toList();
+        }
+        for (Path mark : marks) {
+            Files.createFile(mark);
+        }
+        return marks;
+    }
 }
